@@ -7,7 +7,8 @@ import io.splashdam.connect.file.SinkFiles.Finished;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.Replacement;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
@@ -24,23 +25,30 @@ import java.util.Set;
  * Writes all files of a sink again, to a hidden folder, and publishes them with a {@link FileSwap}. A file belongs to the
  * sink whose {@code .written-ID} names its topic.
  */
-final class FileReplacement implements Sink {
+final class FileReplacement implements ReplacingSink {
     private final FileSink sink;
     private final List<String> formerIds;
     private final FileSinkLock lock;
     private final FileSwap swap;
     private final FileSinkWriter staged;
+    private final Map<TopicPartition, OffsetRanges> withdrawn;
 
     private FileReplacement(
-            FileSink sink, List<String> formerIds, FileSinkLock lock, FileSwap swap, FileSinkWriter staged) {
+            FileSink sink,
+            List<String> formerIds,
+            FileSinkLock lock,
+            FileSwap swap,
+            FileSinkWriter staged,
+            Map<TopicPartition, OffsetRanges> withdrawn) {
         this.sink = sink;
         this.formerIds = formerIds;
         this.lock = lock;
         this.swap = swap;
         this.staged = staged;
+        this.withdrawn = withdrawn;
     }
 
-    /** Implements {@link SinkConnector#replacement}. */
+    /** Implements {@link ReplacingSinkConnector#replacement}. */
     static Replacement check(Path directory, Replacement.Request request) throws IOException {
         Set<String> own = new HashSet<>();
         Map<String, String> otherWriters = new HashMap<>();
@@ -85,7 +93,11 @@ final class FileReplacement implements Sink {
         return new Replacement(Replacement.Kind.IMPOSSIBLE, text);
     }
 
-    static FileReplacement open(FileSink sink, SinkConnector.Context context, Replacement.Request request)
+    static FileReplacement open(
+            FileSink sink,
+            SinkConnector.Context context,
+            Replacement.Request request,
+            Map<TopicPartition, OffsetRanges> withdrawn)
             throws IOException {
         Files.createDirectories(sink.directory());
         FileSinkLock lock = FileSinkLock.take(sink.directory(), context.id());
@@ -100,21 +112,12 @@ final class FileReplacement implements Sink {
             List<String> formerIds = FileSinkLock.ids(sink.directory()).stream()
                     .filter(id -> request.formerIds().contains(id) && !id.equals(context.id()))
                     .toList();
-            return new FileReplacement(sink, formerIds, lock, swap, FileSinkWriter.open(sink, swap.staging(), context));
+            return new FileReplacement(
+                    sink, formerIds, lock, swap, FileSinkWriter.open(sink, swap.staging(), context), withdrawn);
         } catch (IOException | RuntimeException | Error e) {
             lock.close();
             throw e;
         }
-    }
-
-    @Override
-    public Map<TopicPartition, Long> positions() {
-        return Map.of();
-    }
-
-    @Override
-    public void skipping(Map<TopicPartition, OffsetRanges> offsets) throws IOException {
-        staged.skipping(offsets);
     }
 
     @Override
@@ -125,7 +128,7 @@ final class FileReplacement implements Sink {
 
     @Override
     public void publish(Map<TopicPartition, Long> nextOffsets) throws IOException {
-        staged.endStaging();
+        staged.endStaging(withdrawn);
         for (String id : formerIds) {
             adopt(id);
         }

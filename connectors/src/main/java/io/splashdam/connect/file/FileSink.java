@@ -1,10 +1,14 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
+import io.splashdam.pipeline.connector.RewindableSinkConnector;
+import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.pipeline.connector.ScratchTarget;
-import io.splashdam.pipeline.connector.Sink;
-import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +50,7 @@ public record FileSink(
         Folders folders,
         ZoneId zone,
         boolean skipsNullValues)
-        implements SinkConnector {
+        implements ReplacingSinkConnector, RewindableSinkConnector, ScratchTarget.Factory {
     /** The default of {@code roll.bytes}. */
     public static final long ROLL_BYTES = 128 << 20;
 
@@ -164,11 +168,15 @@ public record FileSink(
     }
 
     @Override
-    public Sink open(Context context) throws IOException {
-        Replacement.Request request = context.replacement();
-        return request == null
-                ? FileSinkWriter.open(this, directory, context)
-                : FileReplacement.open(this, context, request);
+    public RewindableSink open(Context context) throws IOException {
+        return FileSinkWriter.open(this, directory, context);
+    }
+
+    @Override
+    public ReplacingSink openReplacement(
+            Context context, Replacement.Request request, Map<TopicPartition, OffsetRanges> withdrawn)
+            throws IOException {
+        return FileReplacement.open(this, context, request, withdrawn);
     }
 
     @Override
@@ -193,10 +201,10 @@ public record FileSink(
     }
 
     @Override
-    public Optional<ScratchTarget> scratchTarget(String id, Path temporary) {
+    public ScratchTarget scratchTarget(String id, Path temporary) {
         var copy = new FileSink(
                 temporary.resolve(id), extension, rollBytes, rollMs, format, types, folders, zone, skipsNullValues);
-        return Optional.of(() -> copy);
+        return () -> copy;
     }
 
     /** Other programs may take the finished files away, but not the hidden ones. */
@@ -212,18 +220,8 @@ public record FileSink(
     }
 
     @Override
-    public boolean isRewindable() {
-        return true;
-    }
-
-    @Override
     public Decoding decoding() {
-        return Decoding.VALUES;
-    }
-
-    @Override
-    public boolean hasColumns() {
-        return format.hasColumns();
+        return format.hasColumns() ? Decoding.COLUMNS : Decoding.VALUES;
     }
 
     @Override

@@ -8,10 +8,11 @@ import io.splashdam.connect.file.FileSinkLock.Entry;
 import io.splashdam.connect.file.FileSinkLock.Stored;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.pipeline.connector.BufferingSink;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RetriableFailure;
-import io.splashdam.pipeline.connector.RewindableSink;
+import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,7 +51,7 @@ import org.slf4j.LoggerFactory;
  *      a failure or a kill: written again      a failure or a kill: finished when the sink is opened again
  * </pre>
  */
-final class FileSinkWriter implements RewindableSink {
+final class FileSinkWriter implements RewindableSink, BufferingSink {
     private static final Logger log = LoggerFactory.getLogger(FileSinkWriter.class);
     private static final Pattern FILE_NAME = Pattern.compile("(.+?)-\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
 
@@ -221,28 +223,43 @@ final class FileSinkWriter implements RewindableSink {
     }
 
     @Override
-    public boolean storesPositions() {
-        return true;
+    public Optional<Map<TopicPartition, Long>> positions() {
+        return Optional.of(Map.copyOf(positions));
     }
 
     @Override
-    public Map<TopicPartition, Long> positions() {
-        return Map.copyOf(positions);
+    public Optional<String> rewind(
+            Map<TopicPartition, Long> lost,
+            Map<TopicPartition, OffsetRanges> withdrawn,
+            Consumer<Map<TopicPartition, Long>> beforeChange)
+            throws IOException {
+        Map<TopicPartition, Long> wrong = firstChanged(withdrawn);
+        lost.forEach((partition, offset) -> wrong.merge(partition, offset, Math::min));
+        Optional<String> folder = wrong.isEmpty() ? Optional.empty() : setAside(wrong, beforeChange);
+        rewind.storeSkipped(withdrawn);
+        return folder;
     }
 
-    @Override
-    public Optional<Map<TopicPartition, OffsetRanges>> skipped() throws IOException {
+    /** A record can also be valid again, after a return to a savepoint that precedes its withdrawal. */
+    private Map<TopicPartition, Long> firstChanged(Map<TopicPartition, OffsetRanges> withdrawn) throws IOException {
         Map<TopicPartition, OffsetRanges> stored = rewind.skipped();
-        return stored.isEmpty() && lastFiles.isEmpty() ? Optional.empty() : Optional.of(stored);
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        if (stored.isEmpty() && lastFiles.isEmpty()) {
+            // This sink has not used the folder before.
+            return offsets;
+        }
+        withdrawn.forEach((partition, ranges) -> {
+            long first = ranges.firstDifference(stored.getOrDefault(partition, OffsetRanges.NONE))
+                    .orElse(Long.MAX_VALUE);
+            if (first < positions.getOrDefault(partition, 0L)) {
+                offsets.put(partition, first);
+            }
+        });
+        return offsets;
     }
 
-    @Override
-    public void skipping(Map<TopicPartition, OffsetRanges> offsets) throws IOException {
-        rewind.storeSkipped(offsets);
-    }
-
-    @Override
-    public Map<TopicPartition, Long> positionsAfterRewind(Map<TopicPartition, Long> offsets) throws IOException {
+    /** Returns the positions before the files that contain these offsets. */
+    private Map<TopicPartition, Long> positionsBefore(Map<TopicPartition, Long> offsets) throws IOException {
         Map<TopicPartition, Long> wrong = new HashMap<>(offsets);
         // The files of all partitions have the columns that a wrong record has added.
         Map<TopicPartition, Long> withWrongColumns =
@@ -256,9 +273,10 @@ final class FileSinkWriter implements RewindableSink {
         return rewind.fileStarts(wrong);
     }
 
-    @Override
-    public Optional<String> rewind(Map<TopicPartition, Long> offsets) throws IOException {
-        Map<TopicPartition, Long> starts = positionsAfterRewind(offsets);
+    private Optional<String> setAside(
+            Map<TopicPartition, Long> offsets, Consumer<Map<TopicPartition, Long>> beforeChange) throws IOException {
+        Map<TopicPartition, Long> starts = positionsBefore(offsets);
+        beforeChange.accept(starts);
         Optional<Path> folder = rewind.setAside(starts);
         positions.putAll(starts);
         // The entry names no file. It keeps the position, and shows that the earlier files belong to this sink.
@@ -286,7 +304,7 @@ final class FileSinkWriter implements RewindableSink {
             first.putIfAbsent(record.partition(), record.offset());
             Columns previous = columns;
             try {
-                columns = encoder.accept(
+                columns = encoder.encode(
                         record,
                         columns,
                         contents.computeIfAbsent(record.partition(), any -> new ByteArrayOutputStream()));
@@ -372,7 +390,8 @@ final class FileSinkWriter implements RewindableSink {
     }
 
     /** Finishes all files of a replacement, records them even if there are none, and releases the lock. */
-    void endStaging() throws IOException {
+    void endStaging(Map<TopicPartition, OffsetRanges> withdrawn) throws IOException {
+        rewind.storeSkipped(withdrawn);
         complete(0, true);
         lock.store(lastFiles.values(), columns);
         lock.close();

@@ -30,7 +30,7 @@ final class RecordEncoder {
      * Appends a record, and returns the columns after it. Makes all checks, because a record that failed in the conversion
      * would stop the sink for ever.
      */
-    Columns accept(SinkRecord record, Columns before, ByteArrayOutputStream content) throws BadFormat {
+    Columns encode(SinkRecord record, Columns before, ByteArrayOutputStream content) throws BadFormat {
         byte[] value = record.value();
         if (value == null) {
             throw new BadFormat(

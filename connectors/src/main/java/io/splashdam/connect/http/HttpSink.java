@@ -1,8 +1,8 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.connector.Sink;
-import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param clock converts the date of a {@code Retry-After} header to a delay
  */
 public record HttpSink(
-        HttpTarget target, Format format, @Nullable BulkIndex bulk, InstantSource clock) implements SinkConnector {
+        HttpTarget target, Format format, @Nullable BulkIndex bulk, InstantSource clock) implements KeyedSinkConnector {
     /** Specifies the content of a request. */
     public enum Format {
         /** The value of one record. The header {@code Idempotency-Key} contains the record's id. */
@@ -87,7 +87,7 @@ public record HttpSink(
                         + " index for each topic, or set key.ignore=true");
             }
         }
-        return new HttpSinkWriter(this, context.committed());
+        return new HttpSinkWriter(this);
     }
 
     @Override

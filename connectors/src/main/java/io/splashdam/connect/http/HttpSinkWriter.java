@@ -28,24 +28,12 @@ import org.jspecify.annotations.Nullable;
 final class HttpSinkWriter implements Sink {
     private final HttpSink sink;
     private final @Nullable BulkIndex bulk;
-    private final Map<TopicPartition, Long> committed;
     private final RequestSender requestSender;
 
-    HttpSinkWriter(HttpSink sink, Map<TopicPartition, Long> committed) {
+    HttpSinkWriter(HttpSink sink) {
         this.sink = sink;
         this.bulk = sink.bulk();
-        this.committed = committed;
         this.requestSender = new RequestSender(sink.target(), sink.clock());
-    }
-
-    @Override
-    public Map<TopicPartition, Long> positions() {
-        return committed;
-    }
-
-    @Override
-    public boolean isIdempotent() {
-        return sink.keyFields().isPresent();
     }
 
     /** The records of one {@link #write} that were written or rejected so far. */

@@ -2,6 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class BatchWriter {
         return Objects.requireNonNull(table);
     }
 
-    Optional<Sink.RowFields> rowFields() {
+    Optional<RowFields> rowFields() {
         return table == null ? Optional.empty() : table.rowFields();
     }
 

@@ -2,8 +2,9 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.RetriableFailure;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.RowSink;
 import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Replaces the rows of a table that stays as it is. One transaction deletes the old rows and takes all batches, so the constraints
  * and triggers of the table can reject single records. Owned by the thread of the connector's task.
  */
-final class DirectReplacement implements Sink {
+final class DirectReplacement implements ReplacingSink, RowSink {
     private final TableReplacement replacement;
     private final JdbcSink sink;
     private final SinkSession session;
@@ -40,11 +41,6 @@ final class DirectReplacement implements Sink {
                 sink, DatabaseTable.find(sink.database(), session.connection(), sink.table()), session.connection());
         session.commit();
         return found;
-    }
-
-    @Override
-    public Map<TopicPartition, Long> positions() {
-        return Map.of();
     }
 
     @Override

@@ -1,14 +1,19 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
+import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.ScratchTarget;
 import io.splashdam.pipeline.connector.Sink;
-import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -47,7 +52,7 @@ public record JdbcSink(
         boolean createsTable,
         boolean addsColumns,
         boolean ownsTable)
-        implements SinkConnector {
+        implements KeyedSinkConnector, ReplacingSinkConnector, ScratchTarget.Factory {
     /** Validates the settings and copies the lists of columns. */
     public JdbcSink {
         columns = List.copyOf(columns);
@@ -149,27 +154,27 @@ public record JdbcSink(
     }
 
     @Override
-    public Optional<ScratchTarget> scratchTarget(String id, Path directory) {
-        return Optional.of(
-                database.url().startsWith(SqliteFile.PREFIX)
-                        ? new ScratchFile(this, directory)
-                        : new ScratchTable(this, id));
+    public ScratchTarget scratchTarget(String id, Path directory) {
+        return database.url().startsWith(SqliteFile.PREFIX)
+                ? new ScratchFile(this, directory)
+                : new ScratchTable(this, id);
     }
 
     @Override
     public Sink open(Context context) throws IOException {
-        Replacement.Request request = context.replacement();
-        return request == null ? JdbcSinkWriter.open(this, context) : TableReplacement.open(this, request, context);
+        return JdbcSinkWriter.open(this, context);
+    }
+
+    @Override
+    public ReplacingSink openReplacement(
+            Context context, Replacement.Request request, Map<TopicPartition, OffsetRanges> withdrawn)
+            throws IOException {
+        return TableReplacement.open(this, request, context);
     }
 
     @Override
     public Decoding decoding() {
-        return usesRecordKey ? Decoding.VALUES_AND_KEYS : Decoding.VALUES_AND_DELETED_KEYS;
-    }
-
-    @Override
-    public boolean hasColumns() {
-        return true;
+        return usesRecordKey ? Decoding.COLUMNS_AND_KEYS : Decoding.COLUMNS_AND_DELETED_KEYS;
     }
 
     @Override
@@ -182,7 +187,7 @@ public record JdbcSink(
                     .filter(SinkTable::isIdempotent)
                     .map(SinkTable::keyFields);
         } catch (SQLException e) {
-            throw new IOException("the primary key of table " + table + " cannot be read: " + e.getMessage(), e);
+            throw SqlFailure.of(database, "reading the primary key of table " + table, e);
         }
     }
 

@@ -2,7 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.RejectedRecords;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.RowSink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes rows and offsets in one transaction of the database. Owned by the thread of the connector's task. */
-final class JdbcSinkWriter implements Sink {
+final class JdbcSinkWriter implements RowSink {
     private static final Logger log = LoggerFactory.getLogger(JdbcSinkWriter.class);
 
     private final JdbcSink sink;
@@ -54,7 +54,7 @@ final class JdbcSinkWriter implements Sink {
         Map<String, String> newTopics = new HashMap<>();
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
             if (!startsOver && offsets.hasAnyOfEarlierTopic(topic.getKey(), topic.getValue())) {
-                acceptNewTopic(topic.getKey());
+                reportNewTopic(topic.getKey());
                 newTopics.put(topic.getKey(), topic.getValue());
             }
         }
@@ -97,7 +97,7 @@ final class JdbcSinkWriter implements Sink {
             return false;
         }
         if (!hasSameName) {
-            acceptOtherTable(written.name());
+            reportOtherTable(written.name());
             return true;
         }
         if (!hasMarker && catalog().hasRows()) {
@@ -108,8 +108,8 @@ final class JdbcSinkWriter implements Sink {
         return true;
     }
 
-    private void acceptOtherTable(String earlier) throws IOException, SQLException {
-        if (!isIdempotent() && catalog().hasRows()) {
+    private void reportOtherTable(String earlier) throws IOException, SQLException {
+        if (!rows.table().isIdempotent() && catalog().hasRows()) {
             throw new IOException("the offsets of " + id + " belong to table " + earlier + ", and table " + sink.table()
                     + " has rows that could be inserted twice; use " + Remedy.RECALCULATE + ", or empty the table."
                     + " If it has the rows of " + earlier + ", keep the offsets with "
@@ -123,12 +123,12 @@ final class JdbcSinkWriter implements Sink {
     }
 
     /** Reports a topic that has another id than its offsets, and fails if the sink appends to a table that has rows. */
-    private void acceptNewTopic(String topic) throws IOException, SQLException {
+    private void reportNewTopic(String topic) throws IOException, SQLException {
         String message = "Topic " + topic + " was deleted and created again, or recalculated; " + id
                 + " writes it from its beginning to table " + sink.table();
         if (!catalog().hasRows()) {
             log.info("{}", message);
-        } else if (isIdempotent()) {
+        } else if (rows.table().isIdempotent()) {
             log.warn("{}. Existing rows remain unless their keys are written again", message);
         } else {
             throw new IOException("table " + sink.table() + " has rows of an earlier topic " + topic + ", which was"
@@ -173,25 +173,13 @@ final class JdbcSinkWriter implements Sink {
     }
 
     @Override
-    public boolean storesPositions() {
-        return true;
-    }
-
-    @Override
-    public boolean isIdempotent() {
-        return rows.hasTable()
-                ? rows.table().isIdempotent()
-                : !sink.keyColumns().isEmpty();
-    }
-
-    @Override
     public Optional<RowFields> rowFields() {
         return rows.rowFields();
     }
 
     @Override
-    public Map<TopicPartition, Long> positions() {
-        return offsets.positions();
+    public Optional<Map<TopicPartition, Long>> positions() {
+        return Optional.of(offsets.positions());
     }
 
     @Override

@@ -2,7 +2,8 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.RejectedRecords;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.RowSink;
+import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
@@ -83,11 +84,11 @@ final class SinkTable {
         return layout.keys().stream().map(layout.fields()::get).toList();
     }
 
-    /** Implements {@link Sink#rowFields}. */
-    Optional<Sink.RowFields> rowFields() {
+    /** Implements {@link RowSink#rowFields}. */
+    Optional<RowFields> rowFields() {
         return sink.usesRecordKey() || layout.keys().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Sink.RowFields(keyFields(), layout.fields()));
+                : Optional.of(new RowFields(keyFields(), layout.fields()));
     }
 
     List<RowChange> changes(List<SinkRecord> records) throws RejectedRecords {

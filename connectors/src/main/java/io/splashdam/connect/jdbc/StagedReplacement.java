@@ -2,8 +2,9 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.RetriableFailure;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.RowSink;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.row.JsonRow;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  *
  * If the user has added columns to a table with a key, the rows that remain are updated, so that they keep these values.
  */
-final class StagedReplacement implements Sink {
+final class StagedReplacement implements ReplacingSink, RowSink {
     private static final Logger log = LoggerFactory.getLogger(StagedReplacement.class);
 
     private final TableReplacement replacement;
@@ -57,7 +58,7 @@ final class StagedReplacement implements Sink {
         this.rows = new BatchWriter(sink.withTable(staging), session, new StagingListener());
     }
 
-    static Sink open(TableReplacement replacement, TableOwnership ownership) throws IOException, SQLException {
+    static ReplacingSink open(TableReplacement replacement, TableOwnership ownership) throws IOException, SQLException {
         DatabaseTable table = ownership.table();
         return new StagedReplacement(
                 replacement,
@@ -81,11 +82,6 @@ final class StagedReplacement implements Sink {
         public void beforeCommit(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException {
             replacement.offsets.expectNotTakenOver();
         }
-    }
-
-    @Override
-    public Map<TopicPartition, Long> positions() {
-        return Map.of();
     }
 
     @Override

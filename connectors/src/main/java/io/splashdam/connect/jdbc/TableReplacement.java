@@ -2,7 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.Replacement;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -34,7 +34,8 @@ final class TableReplacement {
         this.topicIds = context.topicIds();
     }
 
-    static Sink open(JdbcSink sink, Replacement.Request request, SinkConnector.Context context) throws IOException {
+    static ReplacingSink open(JdbcSink sink, Replacement.Request request, SinkConnector.Context context)
+            throws IOException {
         SinkSession session = new SinkSession(sink.database());
         return sink.database().openTable(session.connection(), sink.table(), () -> {
             TableReplacement replacement = new TableReplacement(sink, request, context, session);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.FileSink.Folders;
 import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.pipeline.connector.BufferingSink;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Sink;
@@ -77,7 +78,7 @@ class ConversionTest {
 
         assertThat(files()).hasSize(100).containsEntry("record_date=1970-01-02/orders-0-0-299.csv", "n\n1\n101\n201\n");
         try (Sink renamed = csv().open(new Context("app-other", List.of(ORDERS), Map.of(), Map.of()))) {
-            assertThat(renamed.positions()).isEqualTo(Map.of(ORDERS, 300L));
+            assertThat(renamed.positions().orElseThrow()).isEqualTo(Map.of(ORDERS, 300L));
         }
     }
 
@@ -111,7 +112,7 @@ class ConversionTest {
         Path file = directory.resolve(obstacle);
         Files.createDirectories(file.getParent());
         Files.createFile(file);
-        assertThatThrownBy(() -> sink.complete(0, true)).isInstanceOf(RetriableFailure.class);
+        assertThatThrownBy(() -> ((BufferingSink) sink).complete(0, true)).isInstanceOf(RetriableFailure.class);
         assertThatThrownBy(sink::close).isInstanceOf(RetriableFailure.class);
         Files.delete(file);
         if (obstacle.endsWith("/x")) {
@@ -123,7 +124,7 @@ class ConversionTest {
 
         // The stored format counts, not the present one.
         try (Sink again = open(FileSink.into(directory))) {
-            assertThat(again.positions()).isEqualTo(Map.of(ORDERS, 2L));
+            assertThat(again.positions().orElseThrow()).isEqualTo(Map.of(ORDERS, 2L));
         }
 
         taken.addAll(files().values());

@@ -12,6 +12,7 @@ import io.splashdam.connect.file.FileSink.Folders;
 import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.Replacement.Kind;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkConnector.Context;
 import io.splashdam.pipeline.connector.SinkRecord;
@@ -50,7 +51,7 @@ class FileReplacementTest {
 
     /** Writes a record on each of two days. */
     private static void write(Sink sink, TopicPartition partition, int firstDay, String field) throws Exception {
-        long start = sink.positions().getOrDefault(partition, 0L);
+        long start = sink.positions().orElse(Map.of()).getOrDefault(partition, 0L);
         List<SinkRecord> records = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             byte[] value = ("{\"" + field + "\":" + i + "}").getBytes(UTF_8);
@@ -66,12 +67,13 @@ class FileReplacementTest {
         }
     }
 
-    private static Sink openReplacement(FileSink connector) throws IOException {
-        return connector.open(new Context("p-out", List.of(ORDERS), Map.of(), Map.of("orders", "new"), REQUEST));
+    private static ReplacingSink openReplacement(FileSink connector) throws IOException {
+        return connector.openReplacement(
+                new Context("p-out", List.of(ORDERS), Map.of(), Map.of("orders", "new")), REQUEST, Map.of());
     }
 
     private static void replace(FileSink connector, String field) throws Exception {
-        try (Sink sink = openReplacement(connector)) {
+        try (ReplacingSink sink = openReplacement(connector)) {
             write(sink, ORDERS, 1, field);
             sink.publish(Map.of(ORDERS, 2L));
         }
@@ -79,7 +81,7 @@ class FileReplacementTest {
 
     private static Map<TopicPartition, Long> positions(FileSink connector) throws IOException {
         try (Sink sink = connector.open(new Context("p-out", List.of(ORDERS), Map.of(), Map.of("orders", "new")))) {
-            return sink.positions();
+            return sink.positions().orElseThrow();
         }
     }
 
@@ -125,7 +127,7 @@ class FileReplacementTest {
         writeOldResults(temp);
         Map<String, String> old = FolderContent.files(temp, RESULTS);
 
-        try (Sink sink = openReplacement(sink(temp, Format.CSV).withRollBytes(1))) {
+        try (ReplacingSink sink = openReplacement(sink(temp, Format.CSV).withRollBytes(1))) {
             write(sink, ORDERS, 1, "new");
             assertThat(FolderContent.lines(temp, "new")).isNotEmpty();
             assertThat(FolderContent.files(temp, RESULTS)).isEqualTo(old);
@@ -139,7 +141,7 @@ class FileReplacementTest {
     void aReplacementWithoutResultsLeavesNoFiles() throws Exception {
         writeOldResults(temp);
 
-        try (Sink sink = openReplacement(sink(temp, Format.CSV))) {
+        try (ReplacingSink sink = openReplacement(sink(temp, Format.CSV))) {
             sink.publish(Map.of(ORDERS, 0L));
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.connector.BufferingSink;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkConnector.Context;
@@ -70,7 +71,7 @@ class FileSinkTest {
     void aWriteMakesAFilePerPartition() throws Exception {
         try (Sink sink = open()) {
             write(sink);
-            assertThat(sink.complete(0, true)).isTrue();
+            assertThat(((BufferingSink) sink).complete(0, true)).isTrue();
             assertThatBothAreWritten();
         }
     }
@@ -101,7 +102,7 @@ class FileSinkTest {
 
         var context = new Context("app-out", List.of(FIRST, SECOND), Map.of(FIRST, 10L, SECOND, 4L), Map.of());
         try (Sink sink = FileSink.into(other).open(context)) {
-            assertThat(sink.positions()).isEqualTo(context.committed());
+            assertThat(sink.positions().orElseThrow()).isEqualTo(context.committed());
             sink.write(List.of(record(FIRST, 10, "d")), Map.of(FIRST, 11L));
         }
 
@@ -114,12 +115,12 @@ class FileSinkTest {
     void writesShareAFileUntilItIsOldEnough() throws Exception {
         try (Sink sink = open()) {
             sink.write(List.of(record(FIRST, 7, "a")), Map.of(FIRST, 8L));
-            sink.complete(1_000, false);
+            ((BufferingSink) sink).complete(1_000, false);
             sink.write(List.of(record(FIRST, 8, "b"), record(SECOND, 3, "c")), Map.of(FIRST, 10L, SECOND, 4L));
-            sink.complete(60_999, false);
+            ((BufferingSink) sink).complete(60_999, false);
             assertThat(files()).containsExactly(FIRST_OPEN, SECOND_OPEN);
 
-            assertThat(sink.complete(61_000, false)).isFalse();
+            assertThat(((BufferingSink) sink).complete(61_000, false)).isFalse();
             assertThat(files()).containsExactly(FIRST_FILE, SECOND_OPEN);
         }
         assertThatBothAreWritten();
@@ -145,7 +146,7 @@ class FileSinkTest {
                     .isInstanceOf(RetriableFailure.class);
         }
         try (Sink sink = open()) {
-            assertThat(sink.positions()).isEqualTo(Map.of(FIRST, 10L));
+            assertThat(sink.positions().orElseThrow()).isEqualTo(Map.of(FIRST, 10L));
             assertThat(directory.resolve(FIRST_FILE)).hasContent("a\nb\n");
         }
     }
@@ -162,7 +163,7 @@ class FileSinkTest {
             assertThat(files()).noneMatch(name -> name.endsWith(".txt"));
         }
         try (Sink sink = open()) {
-            assertThat(sink.positions()).isEmpty();
+            assertThat(sink.positions().orElseThrow()).isEmpty();
             write(sink);
         }
         assertThatBothAreWritten();
@@ -177,7 +178,7 @@ class FileSinkTest {
         Files.writeString(directory.resolve(SECOND_OPEN), "half a li", StandardOpenOption.APPEND);
         for (int i = 0; i < 2; i++) {
             try (Sink sink = open()) {
-                assertThat(sink.positions()).isEqualTo(Map.of(FIRST, 10L, SECOND, 4L));
+                assertThat(sink.positions().orElseThrow()).isEqualTo(Map.of(FIRST, 10L, SECOND, 4L));
             }
             assertThatBothAreWritten();
         }
@@ -191,7 +192,7 @@ class FileSinkTest {
         Files.delete(directory.resolve(FIRST_FILE));
         Files.delete(directory.resolve(SECOND_FILE));
         try (Sink sink = open()) {
-            assertThat(sink.positions()).isEqualTo(Map.of(FIRST, 10L, SECOND, 4L));
+            assertThat(sink.positions().orElseThrow()).isEqualTo(Map.of(FIRST, 10L, SECOND, 4L));
         }
     }
 
@@ -206,7 +207,7 @@ class FileSinkTest {
             sink.write(List.of(record(FIRST, 10, "d")), Map.of(FIRST, 11L, SECOND, 4L));
         }
         try (Sink sink = open()) {
-            assertThat(sink.positions()).isEqualTo(Map.of(FIRST, 11L, SECOND, 4L));
+            assertThat(sink.positions().orElseThrow()).isEqualTo(Map.of(FIRST, 11L, SECOND, 4L));
         }
     }
 
@@ -214,7 +215,7 @@ class FileSinkTest {
     void halfWrittenFilesAreRemoved() throws Exception {
         Files.writeString(directory.resolve(FIRST_OPEN), "a");
         try (Sink sink = open()) {
-            assertThat(sink.positions()).isEmpty();
+            assertThat(sink.positions().orElseThrow()).isEmpty();
             assertThat(files()).isEmpty();
         }
     }

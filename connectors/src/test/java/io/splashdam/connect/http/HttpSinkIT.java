@@ -161,7 +161,7 @@ class HttpSinkIT {
                         .replaceAll("\"_index\":\"orders\",\"_id\":\"(.*?)\"", "\"_id\":\"$1\",\"_index\":\"orders\""))
                 .isEqualTo("{\"index\":{\"_id\":\"rows-0-7-8b3e2282\",\"_index\":\"orders\"}}\n{\"a\": 1}\n"
                         + "{\"index\":{\"_id\":\"rows-0-8-29a31dc7\",\"_index\":\"orders\"}}\n{\"a\":2}\n");
-        assertThat(open(HttpSink.lines(url())).positions()).isEqualTo(Map.of(ZERO, 7L));
+        assertThat(open(HttpSink.lines(url())).positions()).isEmpty();
     }
 
     @Test

@@ -81,7 +81,7 @@ abstract class JdbcContract {
     @Test
     void rowsAndOffsetsAreThereTogether() throws Exception {
         try (Sink sink = open(inserting())) {
-            assertThat(sink.positions()).isEmpty();
+            assertThat(sink.positions().orElseThrow()).isEmpty();
             sink.write(
                     List.of(
                             record(
@@ -94,7 +94,7 @@ abstract class JdbcContract {
         }
         assertThat(items()).containsExactly("a 150 2", "b 700 null");
         try (Sink sink = open(inserting())) {
-            assertThat(sink.positions()).isEqualTo(Map.of(ZERO, 2L, ONE, 40L));
+            assertThat(sink.positions().orElseThrow()).isEqualTo(Map.of(ZERO, 2L, ONE, 40L));
         }
     }
 
@@ -110,9 +110,7 @@ abstract class JdbcContract {
                 JdbcSink.into(database(), "prices"), true,
                 JdbcSink.into(database(), "defaulted"), false);
         for (var each : cases.entrySet()) {
-            try (Sink sink = open(each.getKey())) {
-                assertThat(sink.isIdempotent()).as("%s", each).isEqualTo(each.getValue());
-            }
+            assertThat(each.getKey().keyFields().isPresent()).as("%s", each).isEqualTo(each.getValue());
         }
     }
 
@@ -166,7 +164,7 @@ abstract class JdbcContract {
         try (Sink first = open(inserting())) {
             first.write(List.of(record(0, "", "{\"item\":\"a\"}")), Map.of(ZERO, 1L));
             try (Sink second = open(inserting())) {
-                assertThat(second.positions()).isEqualTo(Map.of(ZERO, 1L));
+                assertThat(second.positions().orElseThrow()).isEqualTo(Map.of(ZERO, 1L));
                 assertThatThrownBy(() -> first.write(List.of(record(1, "", "{\"item\":\"b\"}")), Map.of(ZERO, 2L)))
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining("another instance of app-out has taken over rows-0");
@@ -539,13 +537,13 @@ abstract class JdbcContract {
         Delivery.deliver(sink, "{\"maxDepth\":1,\"ignored\":2}");
         assertThat(Tables.rows(connection, "SELECT * FROM made")).containsExactly("1 null");
         try (Sink open = Delivery.open(sink)) {
-            assertThat(open.positions()).containsValue(1L);
+            assertThat(open.positions().orElseThrow()).containsValue(1L);
         }
 
         Tables.execute(connection, "DROP TABLE made");
 
         try (Sink open = Delivery.open(sink)) {
-            assertThat(open.positions()).isEmpty();
+            assertThat(open.positions().orElseThrow()).isEmpty();
         }
     }
 

@@ -135,7 +135,7 @@ class KilledDatabaseIT {
     private static void write(JdbcSink connector) {
         var context = new SinkConnector.Context(connector.table(), List.of(PARTITION), Map.of(), Map.of());
         try (Sink sink = connector.open(context)) {
-            long start = sink.positions().getOrDefault(PARTITION, 0L);
+            long start = sink.positions().orElseThrow().getOrDefault(PARTITION, 0L);
             int batchesLeft = 50;
             for (long at = start; !isStopping || batchesLeft-- > 0; at += BATCH) {
                 sink.write(

@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkConnector.Context;
 import io.splashdam.pipeline.connector.SinkRecord;
@@ -52,13 +53,14 @@ record ReplacedTable(JdbcSink sink, String id, List<String> formerIds, Map<Strin
         return sink.open(new Context(id, List.of(ZERO), Map.of(), Map.of(ZERO.topic(), topicId)));
     }
 
-    Sink begin() throws IOException {
-        return sink.open(new Context(id, List.of(ZERO), Map.of(), Map.of(ZERO.topic(), topicId), request()));
+    ReplacingSink begin() throws IOException {
+        return sink.openReplacement(
+                new Context(id, List.of(ZERO), Map.of(), Map.of(ZERO.topic(), topicId)), request(), Map.of());
     }
 
     Map<TopicPartition, Long> positions() throws IOException {
         try (Sink opened = open()) {
-            return opened.positions();
+            return opened.positions().orElseThrow();
         }
     }
 
@@ -69,7 +71,7 @@ record ReplacedTable(JdbcSink sink, String id, List<String> formerIds, Map<Strin
     }
 
     void replace(String... values) throws IOException, RejectedRecords {
-        try (Sink opened = begin()) {
+        try (ReplacingSink opened = begin()) {
             write(opened, values);
             opened.publish(Map.of(ZERO, (long) values.length));
         }

@@ -108,8 +108,7 @@ class ScratchTargetIT {
     }
 
     private JdbcSink createScratch(JdbcSink real) throws IOException {
-        ScratchTarget target = real.scratchTarget("app-out", Files.createTempDirectory(temp, "load"))
-                .orElseThrow();
+        ScratchTarget target = real.scratchTarget("app-out", Files.createTempDirectory(temp, "load"));
         target.create();
         return (JdbcSink) target.connector();
     }

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.Replacement.Kind;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.RetriableFailure;
-import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -148,12 +148,12 @@ class TableReplacementIT {
         ReplacedTable before = own(isDeclared);
         ReplacedTable after = before.onNewTopic();
         sql(VIEW, "CREATE INDEX by_n ON totals (n)");
-        try (Sink crashing = after.begin()) {
+        try (ReplacingSink crashing = after.begin()) {
             after.write(crashing, "{'id':9,'n':90}");
         }
         assertThat(before.positions()).isEqualTo(Map.of(ZERO, 2L));
 
-        try (Sink sink = after.begin()) {
+        try (ReplacingSink sink = after.begin()) {
             after.write(sink, "{'id':2,'n':21,'tip':'a'}", "{'id':2,'n':22,'tip':'b'}");
             after.write(sink, "{'id':3,'n':31}");
             assertThat(rows("shown")).containsExactly("1 11", "2 23");
@@ -184,7 +184,7 @@ class TableReplacementIT {
     @ValueSource(booleans = {false, true})
     void anInstanceThatWasTakenOverPublishesNothing(boolean isDeclared) throws Exception {
         ReplacedTable table = own(isDeclared);
-        try (Sink earlier = table.begin()) {
+        try (ReplacingSink earlier = table.begin()) {
             table.open().close();
             assertThatThrownBy(() -> earlier.publish(Map.of(ZERO, 0L))).hasMessageContaining("has taken over");
         }
@@ -203,7 +203,7 @@ class TableReplacementIT {
             assertThat(rows("totals")).containsExactly("1 11", "2 23");
         }
 
-        try (Sink sink = table.begin()) {
+        try (ReplacingSink sink = table.begin()) {
             table.write(sink, "{'id':3,'n':5}");
             RejectedRecords rejected = catchThrowableOfType(
                     RejectedRecords.class, () -> table.write(sink, "{'id':4,'n':6}", "{'id':5,'n':5}"));
@@ -218,7 +218,7 @@ class TableReplacementIT {
     @Test
     void aNewColumnInALaterBatchCommitsNoHalfTable() throws Exception {
         ReplacedTable table = own(true);
-        try (Sink sink = table.begin()) {
+        try (ReplacingSink sink = table.begin()) {
             table.write(sink, "{'id':3,'n':31}");
             assertThatThrownBy(() -> table.write(sink, "{'id':4,'tip':'a'}")).isInstanceOf(RetriableFailure.class);
         }

@@ -192,7 +192,7 @@ class CorrectedFilesIT extends SavedStateFixture {
         PipelineBuilder right = withoutSink("")
                 .application("b", builder -> builder.stream("out").to("further"))
                 .topic("out", 1, Map.of("cleanup.policy", "compact"))
-                .sink("list", "out", context -> new Collecting(context.committed(), received));
+                .sink("list", "out", context -> new Collecting(received));
         run(right, KEYS);
         run(withoutSink(""), 5);
         call(right, pipeline -> pipeline.savepoint(temp.resolve("saved")));
@@ -205,7 +205,7 @@ class CorrectedFilesIT extends SavedStateFixture {
         assertThat(received).containsExactlyInAnyOrderElementsOf(numbers(0, KEYS + 10));
     }
 
-    private record Collecting(Map<TopicPartition, Long> positions, List<String> values) implements Sink {
+    private record Collecting(List<String> values) implements Sink {
         @Override
         public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets) {
             records.forEach(record -> values.add(new String(record.value(), UTF_8)));

@@ -436,10 +436,6 @@ class PausedPartsIT {
 
     /** Keeps the last value of each key, and rejects the value "too long". */
     private final class TableSink implements Sink {
-        @Override
-        public Map<TopicPartition, Long> positions() {
-            return Map.of();
-        }
 
         @Override
         public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)

@@ -167,10 +167,6 @@ class PipelineMonitoringIT {
     }
 
     private final class FailingSink implements Sink {
-        @Override
-        public Map<TopicPartition, Long> positions() {
-            return Map.of();
-        }
 
         @Override
         public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets) throws IOException {

@@ -149,7 +149,7 @@ class RecreatedTopicIT {
     @Test
     void theIdsOfRecordsDoNotRepeat() {
         Set<String> ids = ConcurrentHashMap.newKeySet();
-        SinkConnector sink = context -> new Discarding(context.committed(), () -> {}, ids);
+        SinkConnector sink = context -> new Discarding(() -> {}, ids);
         run(embedded, sink);
         createAgain();
         run(embedded, sink);
@@ -180,19 +180,16 @@ class RecreatedTopicIT {
     @Test
     void aSinkWithoutOffsetsOfItsOwnIgnoresThoseOfTheOldTopic() {
         try (ConnectRunner runner = new ConnectRunner("app", embedded)) {
-            runner.sink(
-                    "out", List.of("in"), context -> new Discarding(context.committed(), this::createAgain), SETTINGS);
+            runner.sink("out", List.of("in"), context -> new Discarding(this::createAgain), SETTINGS);
             await().until(() -> runner.status("out").state() == ConnectorState.FAILED);
         }
 
-        assertThat(run(embedded, context -> new Discarding(context.committed(), () -> {}))
-                        .records())
-                .isEqualTo(3);
+        assertThat(run(embedded, context -> new Discarding(() -> {})).records()).isEqualTo(3);
     }
 
-    private record Discarding(Map<TopicPartition, Long> positions, Runnable onWrite, Set<String> ids) implements Sink {
-        Discarding(Map<TopicPartition, Long> positions, Runnable onWrite) {
-            this(positions, onWrite, new HashSet<>());
+    private record Discarding(Runnable onWrite, Set<String> ids) implements Sink {
+        Discarding(Runnable onWrite) {
+            this(onWrite, new HashSet<>());
         }
 
         @Override

@@ -9,7 +9,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.console.Api;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.RowSink;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
@@ -27,15 +27,10 @@ import org.junit.jupiter.api.Test;
 
 class StaleRowsIT {
     /** Is a sink of a user, whose target replaces rows by their item. */
-    private static final class ReplacingSink implements Sink {
+    private static final class ReplacingSink implements RowSink {
         @Override
         public Optional<RowFields> rowFields() {
             return Optional.of(new RowFields(List.of("item"), List.of("item", "price")));
-        }
-
-        @Override
-        public Map<TopicPartition, Long> positions() {
-            return Map.of();
         }
 
         @Override

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,10 +46,10 @@ public final class LoadSinks implements AutoCloseable {
 
     private void include(ConnectorDefinition sink, String id, Path directory) {
         SinkConnector real = Objects.requireNonNull(sink.sink());
-        Optional<ScratchTarget> scratch = real.scratchTarget(id, directory);
-        if (scratch.isPresent()) {
-            targets.add(scratch.get());
-            add(sink, sink.name(), scratch.get().connector());
+        if (real instanceof ScratchTarget.Factory factory) {
+            ScratchTarget scratch = factory.scratchTarget(id, directory);
+            targets.add(scratch);
+            add(sink, sink.name(), scratch.connector());
             notes.add(sink + " writes to a temporary target instead of " + sink.system() + ".");
         } else {
             add(sink, sink.name() + IN_REAL_TARGET, real);
@@ -61,7 +60,7 @@ public final class LoadSinks implements AutoCloseable {
 
     private void discard(ConnectorDefinition sink) {
         SinkConnector real = Objects.requireNonNull(sink.sink());
-        add(sink, sink.name(), new DiscardingSink(real.decoding(), real.hasColumns()));
+        add(sink, sink.name(), new DiscardingSink(real.decoding()));
         notes.add(sink + " discards its records.");
     }
 

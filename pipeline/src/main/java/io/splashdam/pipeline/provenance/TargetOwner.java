@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.provenance;
 
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
@@ -27,7 +28,9 @@ public record TargetOwner(ProvenanceLog provenanceLog) {
 
     /** The target is asked first, because another instance may be creating the id of the log. */
     private boolean hasOtherOwner(SinkConnector sink) throws IOException {
-        Optional<String> owner = sink.owner(provenanceLog.pipelineId());
+        Optional<String> owner = sink instanceof ReplacingSinkConnector owned
+                ? owned.owner(provenanceLog.pipelineId())
+                : Optional.empty();
         return owner.isPresent() && !owner.equals(provenanceLog.logId());
     }
 
@@ -56,7 +59,9 @@ public record TargetOwner(ProvenanceLog provenanceLog) {
 
     /** Records this log in a target, also if the target has results of another log. */
     public void takeOver(SinkConnector sink) throws IOException {
-        sink.setOwner(provenanceLog.pipelineId(), provenanceLog.createLogId());
+        if (sink instanceof ReplacingSinkConnector owned) {
+            owned.setOwner(provenanceLog.pipelineId(), provenanceLog.createLogId());
+        }
     }
 
     private PipelineException describe(Map<String, SinkConnector> sinks) {

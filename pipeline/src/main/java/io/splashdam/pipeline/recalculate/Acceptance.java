@@ -3,6 +3,7 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.RepeatingSource;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
@@ -62,7 +63,9 @@ final class Acceptance {
 
     private static void acceptRemovedTarget(Review review, Part part) {
         try {
-            Objects.requireNonNull(part.sink()).acceptRemovedTarget(part.group(review.request.pipelineId()));
+            if (part.sink() instanceof ReplacingSinkConnector sink) {
+                sink.acceptRemovedTarget(part.group(review.request.pipelineId()));
+            }
         } catch (IOException e) {
             throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);
         }

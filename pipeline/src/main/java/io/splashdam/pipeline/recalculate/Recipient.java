@@ -1,7 +1,9 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.task.OmittedOffsets;
@@ -47,8 +49,12 @@ record Recipient(
             return part.kind() == StageKind.SINK;
         }
         try {
-            return connector.keyFields().isEmpty()
-                    && connector.replacement(review.replacementOf(part)).kind() == Replacement.Kind.FOREIGN;
+            if (connector instanceof KeyedSinkConnector keyed
+                    && keyed.keyFields().isPresent()) {
+                return false;
+            }
+            return !(connector instanceof ReplacingSinkConnector replacing)
+                    || replacing.replacement(review.replacementOf(part)).kind() == Replacement.Kind.FOREIGN;
         } catch (IOException e) {
             return false;
         }

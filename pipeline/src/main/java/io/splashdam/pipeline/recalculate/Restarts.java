@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Cluster;
@@ -162,11 +163,12 @@ final class Restarts {
     Replacement target(Part sink) {
         return targets.computeIfAbsent(sink, any -> {
             SinkConnector connector = sink.sink();
-            if (connector == null) {
-                return new Replacement(Replacement.Kind.FOREIGN, "the target of a plugin keeps what it has received");
+            if (!(connector instanceof ReplacingSinkConnector replacing)) {
+                String target = connector == null ? "the target of a plugin" : connector.system();
+                return new Replacement(Replacement.Kind.FOREIGN, target + " keeps what it has received");
             }
             try {
-                return connector.replacement(review.replacementOf(sink));
+                return replacing.replacement(review.replacementOf(sink));
             } catch (IOException e) {
                 return new Replacement(Replacement.Kind.IMPOSSIBLE, String.valueOf(e.getMessage()));
             }

@@ -5,7 +5,7 @@ import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.connector.Replacement;
-import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineDefinition;
@@ -129,10 +129,9 @@ final class Review {
 
     /** Returns true if an unchanged sink would continue in the middle of its topics, although its target is gone. */
     boolean isTargetRemoved(Part part) {
-        SinkConnector sink = part.sink();
         Provenance before = stored.parts().get(part.key());
         boolean isUnchanged = before != null && before.fingerprint().equals(part.fingerprint());
-        return sink != null
+        return part.sink() instanceof ReplacingSinkConnector sink
                 && isUnchanged
                 && !isReplacing(part)
                 && sink.isTargetRemoved(part.group(request.pipelineId()))

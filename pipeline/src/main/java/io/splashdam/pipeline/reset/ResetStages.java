@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.reset;
 
-import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
@@ -43,7 +43,7 @@ public final class ResetStages {
     }
 
     /**
-     * Returns the topics whose sinks replace rows by the same {@link SinkConnector#keyFields}, and these fields. Sinks that
+     * Returns the topics whose sinks replace rows by the same {@link KeyedSinkConnector#keyFields}, and these fields. Sinks that
      * append do not count, because they skip the corrections.
      */
     static Map<String, List<String>> tables(PartGraph parts) {
@@ -63,9 +63,7 @@ public final class ResetStages {
 
     private static Optional<List<String>> keyFields(ConnectorDefinition connector) {
         try {
-            return connector.sink() == null
-                    ? Optional.empty()
-                    : connector.sink().keyFields();
+            return connector.sink() instanceof KeyedSinkConnector keyed ? keyed.keyFields() : Optional.empty();
         } catch (IOException e) {
             // A savepoint must not need the database. A return reports that it cannot correct this sink.
             return Optional.empty();
@@ -75,7 +73,9 @@ public final class ResetStages {
     /** Returns false for a source, and for a sink whose target cannot be asked. */
     private static boolean appends(ConnectorDefinition connector) {
         try {
-            return connector.sink() != null && connector.sink().keyFields().isEmpty();
+            return connector.sink() instanceof KeyedSinkConnector keyed
+                    ? keyed.keyFields().isEmpty()
+                    : !connector.isSource();
         } catch (IOException e) {
             return false;
         }

@@ -4,6 +4,8 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
+import io.splashdam.pipeline.connector.RewindableSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
@@ -270,12 +272,12 @@ final class Restore {
         for (String topic : topics) {
             Manifest.Output output = Objects.requireNonNull(changed.get(topic));
             SinkConnector sink = request.sink(stage.id()).orElse(null);
-            if (sink != null && sink.isRewindable()) {
+            if (sink instanceof RewindableSinkConnector) {
                 report.step(
                         "correct files",
                         stage,
                         "at its next start, it sets aside what it has written of " + topic + " since the savepoint");
-            } else if (sink != null && output.keyFields() != null && replacesRows(sink)) {
+            } else if (sink instanceof KeyedSinkConnector keyed && output.keyFields() != null && replacesRows(keyed)) {
                 report.step("write again", stage, topic + " with its corrections");
                 noteKeptRows(stage, topic, output);
                 continue;
@@ -296,7 +298,7 @@ final class Restore {
         }
     }
 
-    private static boolean replacesRows(SinkConnector sink) {
+    private static boolean replacesRows(KeyedSinkConnector sink) {
         try {
             return sink.keyFields().isPresent();
         } catch (IOException e) {

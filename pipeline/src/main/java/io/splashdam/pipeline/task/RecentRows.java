@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class RecentRows {
     private static final int WRITE_OVERHEAD_BYTES = 200;
 
-    private final Sink.RowFields fields;
+    private final RowFields fields;
     private final RecordKey keys;
     private final JsonRow columns;
     private final long maxBytes;
@@ -57,14 +57,14 @@ final class RecentRows {
     /** @param row a text such as {@code day=2026-03-02, city=Oslo} */
     record Conflict(String row, Write earlier, Write later) {}
 
-    RecentRows(Sink.RowFields fields, long maxBytes) {
+    RecentRows(RowFields fields, long maxBytes) {
         this.fields = fields;
         this.keys = new RecordKey(fields.key(), fields.all(), true);
         this.columns = new JsonRow(fields.all());
         this.maxBytes = maxBytes;
     }
 
-    Sink.RowFields fields() {
+    RowFields fields() {
         return fields;
     }
 

@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.task;
 
+import io.splashdam.pipeline.connector.RowSink;
+import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.task.RecentRows.Conflict;
@@ -62,7 +64,7 @@ final class RowOrderCheck {
      */
     void onWritten(
             Sink sink, List<SinkRecord> stored, List<SinkRecord> decoded, Function<SinkRecord, List<Header>> headers) {
-        Sink.RowFields fields = sink.rowFields().orElse(null);
+        RowFields fields = sink instanceof RowSink ofRows ? ofRows.rowFields().orElse(null) : null;
         if (fields == null || !hasSeveralPartitions || finding != null) {
             return;
         }

@@ -43,7 +43,6 @@ public final class SinkDecoder {
     private static final int MAX_CACHED_TYPES = 1000;
 
     private final Decoding decoding;
-    private final boolean hasColumns;
     private final Function<String, Classes> findClasses;
     private final Map<String, Classes> classesByTopic = new HashMap<>();
     private final Map<String, ?> registrySettings;
@@ -56,7 +55,6 @@ public final class SinkDecoder {
     public SinkDecoder(
             SinkConnector connector, ConnectSettings settings, SinkClasses classes, Map<String, ?> registrySettings) {
         this.decoding = connector.decoding();
-        this.hasColumns = connector.hasColumns();
         this.findClasses = topic -> new Classes(
                 classes.writersOf(topic).keyTypes(settings.keyClass()),
                 classes.writersOf(topic).valueTypes(settings.valueClass()));
@@ -99,8 +97,8 @@ public final class SinkDecoder {
     private SinkRecord decode(SinkRecord record) throws IOException, BadRowException {
         Classes classes = classesByTopic.computeIfAbsent(record.partition().topic(), findClasses);
         Typed value = record.value() == null ? null : value(record.value(), classes.values());
-        boolean needsKey =
-                decoding == Decoding.VALUES_AND_KEYS || (decoding == Decoding.VALUES_AND_DELETED_KEYS && value == null);
+        boolean needsKey = decoding == Decoding.COLUMNS_AND_KEYS
+                || (decoding == Decoding.COLUMNS_AND_DELETED_KEYS && value == null);
         Typed key = needsKey && record.key() != null ? key(record.key(), classes.keys()) : null;
         return new SinkRecord(
                 record.partition(),
@@ -125,7 +123,7 @@ public final class SinkDecoder {
         if (decoding != Decoding.NOTHING && hasSchema(value)) {
             return new Typed(row(value).getBytes(UTF_8), fieldTypes(value));
         }
-        return hasColumns ? types.convert(value) : types.unchanged(value);
+        return decoding.compareTo(Decoding.COLUMNS) >= 0 ? types.convert(value) : types.unchanged(value);
     }
 
     /** Confluent's wire format begins with a zero, and text does not. */

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,11 @@ public final class SinkProgress {
     private final Map<TopicPartition, Long> firstOffsets = new HashMap<>();
     private final Map<TopicPartition, OmittedOffsets> omitted = new HashMap<>();
 
+    /** The offsets at which the sink would continue when it was opened. */
+    private Map<TopicPartition, Long> positions = Map.of();
+
+    private boolean isInTarget;
+
     /** Reads the offsets of the group. The transaction of the sink must be open. */
     SinkProgress(String group, List<String> topics, LogClient logClient) {
         this.group = group;
@@ -69,6 +75,18 @@ public final class SinkProgress {
         }
     }
 
+    /** Reads the positions of the open sink. If its target stores none, those of the group apply. */
+    void readPositions(Sink sink) throws IOException {
+        Optional<Map<TopicPartition, Long>> stored = sink.positions();
+        isInTarget = stored.isPresent();
+        positions = Map.copyOf(stored.orElse(committed));
+    }
+
+    /** Returns true if the target stores the positions. */
+    boolean isInTarget() {
+        return isInTarget;
+    }
+
     /** Returns the offsets that the group had when the sink was opened, or to which it has been set back. */
     Map<TopicPartition, Long> committed() {
         return Map.copyOf(committed);
@@ -78,15 +96,15 @@ public final class SinkProgress {
      * Returns the offset of the first record that the target lacks, or -1 if the sink has not read the partition before. A
      * target that has lost its position, such as a dropped table, lacks all records that it had received.
      */
-    long reached(TopicPartition partition, Sink sink) {
+    long reached(TopicPartition partition) {
         long byGroup = committed.getOrDefault(partition, -1L);
-        return byGroup >= 0 && hasNoRecords(partition, sink)
+        return byGroup >= 0 && hasNoRecords(partition)
                 ? entry(partition, FIRST, 0)
-                : Math.max(sink.positions().getOrDefault(partition, -1L), byGroup);
+                : Math.max(positions.getOrDefault(partition, -1L), byGroup);
     }
 
-    private static boolean hasNoRecords(TopicPartition partition, Sink sink) {
-        return sink.storesPositions() && !sink.positions().containsKey(partition);
+    private boolean hasNoRecords(TopicPartition partition) {
+        return isInTarget && !positions.containsKey(partition);
     }
 
     /** Returns the offsets of a partition that the sink does not write. */
@@ -106,16 +124,16 @@ public final class SinkProgress {
      *
      * @throws IOException if the target has records that the log has lost, and cannot replace them
      */
-    long start(TopicPartition partition, Sink sink) throws IOException {
+    long start(TopicPartition partition, Sink sink, boolean isIdempotent) throws IOException {
         long beginning = logClient.beginningOffset(partition);
-        long position = sink.positions().getOrDefault(partition, beginning);
+        long position = positions.getOrDefault(partition, beginning);
         boolean isAhead = isAhead(partition, position);
 
         boolean isUnchecked = position > beginning && !committed.containsKey(partition);
         if (entry(partition, START_OVER, 0) > 0 && position > beginning) {
             position = beginning;
             store(sink, partition, position);
-        } else if (sink.isIdempotent() && (isAhead || isUnchecked)) {
+        } else if (isIdempotent && (isAhead || isUnchecked)) {
             position = confirmed(partition);
             rewind(sink, partition, position);
         } else if (isAhead) {
@@ -135,7 +153,7 @@ public final class SinkProgress {
                     REMEDY);
         }
         long start = Math.max(position, beginning);
-        firstOffsets.put(partition, hasNoRecords(partition, sink) ? start : entry(partition, FIRST, 0));
+        firstOffsets.put(partition, hasNoRecords(partition) ? start : entry(partition, FIRST, 0));
         written.put(partition, start);
         return start;
     }

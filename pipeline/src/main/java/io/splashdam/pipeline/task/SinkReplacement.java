@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import java.io.IOException;
@@ -15,11 +15,14 @@ import java.util.Map;
  */
 final class SinkReplacement {
     private final PendingReplacement pending;
+    private final ReplacingSink sink;
     private final Map<TopicPartition, Long> nextOffsets = new HashMap<>();
     private final Map<TopicPartition, Long> endOffsets = new HashMap<>();
 
-    SinkReplacement(PendingReplacement pending, List<TopicPartition> partitions, LogClient logClient) {
+    SinkReplacement(
+            PendingReplacement pending, ReplacingSink sink, List<TopicPartition> partitions, LogClient logClient) {
         this.pending = pending;
+        this.sink = sink;
         for (TopicPartition partition : partitions) {
             nextOffsets.put(partition, logClient.beginningOffset(partition));
             endOffsets.put(partition, logClient.endOffset(partition));
@@ -41,7 +44,7 @@ final class SinkReplacement {
     }
 
     /** A crash before the last step repeats the whole replacement. */
-    void publish(Sink sink, SinkProgress progress, OutputTransaction transaction) throws IOException {
+    void publish(SinkProgress progress, OutputTransaction transaction) throws IOException {
         sink.publish(nextOffsets());
         progress.commit(nextOffsets(), transaction);
         pending.finish();

@@ -2,7 +2,7 @@ package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.OffsetRanges;
-import io.splashdam.pipeline.connector.RewindableSink;
+import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import java.io.IOException;
@@ -35,36 +35,19 @@ final class SinkRewind {
     /** @param skipped the withdrawn offsets of all partitions */
     void run(Map<TopicPartition, OffsetRanges> skipped, OutputTransaction transaction) throws IOException {
         Map<TopicPartition, Long> lost = firstLost(skipped);
-        Map<TopicPartition, Long> wrong = firstChanged(skipped);
-        lost.forEach((partition, offset) -> wrong.merge(partition, offset, Math::min));
-        if (wrong.isEmpty()) {
-            return;
-        }
-        Map<TopicPartition, Long> positions = sink.positionsAfterRewind(wrong);
-        progress.setBack(positions, transaction);
-        sink.rewind(wrong).ifPresent(place -> report(positions, !lost.isEmpty(), skipped, place));
+        Map<TopicPartition, Long> positions = new HashMap<>();
+        sink.rewind(lost, skipped, lowered -> {
+                    positions.putAll(lowered);
+                    progress.setBack(lowered, transaction);
+                })
+                .ifPresent(place -> report(positions, !lost.isEmpty(), skipped, place));
     }
 
-    private Map<TopicPartition, Long> firstLost(Map<TopicPartition, OffsetRanges> skipped) {
+    private Map<TopicPartition, Long> firstLost(Map<TopicPartition, OffsetRanges> skipped) throws IOException {
         Map<TopicPartition, Long> offsets = new HashMap<>();
-        sink.positions().forEach((partition, position) -> {
+        sink.positions().orElse(Map.of()).forEach((partition, position) -> {
             if (skipped.containsKey(partition) && progress.isAhead(partition, position)) {
                 offsets.put(partition, progress.confirmed(partition));
-            }
-        });
-        return offsets;
-    }
-
-    /** A record can also be valid again, after a return to a savepoint that precedes its withdrawal. */
-    private Map<TopicPartition, Long> firstChanged(Map<TopicPartition, OffsetRanges> skipped) throws IOException {
-        Map<TopicPartition, OffsetRanges> before = sink.skipped().orElse(skipped);
-        Map<TopicPartition, Long> positions = sink.positions();
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        skipped.forEach((partition, ranges) -> {
-            long first = ranges.firstDifference(before.getOrDefault(partition, OffsetRanges.NONE))
-                    .orElse(Long.MAX_VALUE);
-            if (first < positions.getOrDefault(partition, 0L)) {
-                offsets.put(partition, first);
             }
         });
         return offsets;

@@ -2,14 +2,19 @@ package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.connector.BufferingSink;
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.RetriableFailure;
-import io.splashdam.pipeline.connector.RewindableSink;
+import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.provenance.TargetOwner;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.log.Election;
@@ -102,6 +107,9 @@ public final class SinkTask extends ConnectorTask {
     /** Null unless the open sink is replacing its target. */
     private @Nullable SinkReplacement replacement;
 
+    /** True if the open sink replaces rows by their keys. */
+    private boolean isIdempotent;
+
     private long nextCheckMs;
     private long firstPendingMs;
 
@@ -157,7 +165,7 @@ public final class SinkTask extends ConnectorTask {
     }
 
     /**
-     * Returns true if all records that the topics contain now have been written. If only {@link Sink#complete} is missing,
+     * Returns true if all records that the topics contain now have been written. If only {@link BufferingSink#complete} is missing,
      * it is requested. Called by any thread.
      */
     public boolean isWritten() {
@@ -254,12 +262,15 @@ public final class SinkTask extends ConnectorTask {
     }
 
     private void beginReplacement(PendingReplacement due, RecordSource source) throws IOException {
-        Sink openedSink =
-                connector.open(new SinkConnector.Context(group, partitions, Map.of(), topicIds, due.request()));
+        if (!(connector instanceof ReplacingSinkConnector replacing)) {
+            throw new IOException(system + " can no longer replace its results; use " + Remedy.RECALCULATE);
+        }
+        isIdempotent = false;
+        skipped = withdrawal().skipped(partitions, topicIds, isIdempotent);
+        ReplacingSink openedSink = replacing.openReplacement(
+                new SinkConnector.Context(group, partitions, Map.of(), topicIds), due.request(), skipped);
         sink = openedSink;
-        skipped = withdrawal().skipped(partitions, topicIds, openedSink.isIdempotent());
-        openedSink.skipping(skipped);
-        SinkReplacement begun = new SinkReplacement(due, partitions, logClient);
+        SinkReplacement begun = new SinkReplacement(due, openedSink, partitions, logClient);
         replacement = begun;
         begun.nextOffsets().forEach((partition, start) -> assign(partition, start, source));
     }
@@ -268,18 +279,20 @@ public final class SinkTask extends ConnectorTask {
             throws IOException {
         Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, checked.committed(), topicIds));
         sink = openedSink;
-        skipped = withdrawal().skipped(partitions, topicIds, openedSink.isIdempotent());
+        isIdempotent = connector instanceof KeyedSinkConnector keyed
+                && keyed.keyFields().isPresent();
+        skipped = withdrawal().skipped(partitions, topicIds, isIdempotent);
         if (openedSink instanceof RewindableSink rewindable) {
             new SinkRewind(name, rewindable, checked, logClient).run(skipped, opened);
         }
-        openedSink.skipping(skipped);
+        checked.readPositions(openedSink);
         var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
         for (TopicPartition partition : partitions) {
-            long reached = checked.reached(partition, openedSink);
-            long start = checked.start(partition, openedSink);
+            long reached = checked.reached(partition);
+            long start = checked.start(partition, openedSink, isIdempotent);
             if (reached >= 0) {
                 missedUnlessSkipped(partition, reached, start);
-            } else if (!openedSink.storesPositions()) {
+            } else if (!checked.isInTarget()) {
                 knownPartitions.expectNew(partition, "To write all records again, use another connector name");
             }
             assign(partition, start, source);
@@ -293,13 +306,13 @@ public final class SinkTask extends ConnectorTask {
         // This also commits what the target has stored shortly before a crash.
         renewal = new OffsetRenewal(logClient, opened.offsetRenewalMs());
         checked.renew(renewal, opened, clock.millis());
-        if (!openedSink.storesPositions()) {
+        if (!checked.isInTarget()) {
             knownPartitions.onCommitted(Set.copyOf(partitions), clock.millis());
         }
     }
 
     private void assign(TopicPartition partition, long start, RecordSource source) {
-        if (open(sink).isIdempotent() && partitions.size() > 1) {
+        if (isIdempotent && partitions.size() > 1) {
             long end = withdrawal().end(topicIds.getOrDefault(partition.topic(), ""), partition.partition());
             if (start < end && end <= logClient.endOffset(partition)) {
                 correctionEnds.put(partition, end);
@@ -381,7 +394,8 @@ public final class SinkTask extends ConnectorTask {
             publishIfComplete(replacement);
             return true;
         }
-        isComplete = open(sink).complete(clock.millis(), isCompletionRequested);
+        isComplete =
+                !(sink instanceof BufferingSink buffering) || buffering.complete(clock.millis(), isCompletionRequested);
         if (isComplete) {
             isCompletionRequested = false;
         }
@@ -406,7 +420,7 @@ public final class SinkTask extends ConnectorTask {
 
     private void publishIfComplete(SinkReplacement attempt) throws IOException {
         if (attempt.isComplete()) {
-            attempt.publish(open(sink), open(progress), open(transaction));
+            attempt.publish(open(progress), open(transaction));
             release();
             open();
         }
@@ -455,7 +469,7 @@ public final class SinkTask extends ConnectorTask {
         OutputTransaction commit = open(transaction);
         List<SinkRecord> left = pending.records();
         Map<TopicPartition, Long> next = pending.nextOffsets();
-        if (to.storesPositions() && replacement == null) {
+        if (replacement == null && open(progress).isInTarget()) {
             open(progress).announce(next, commit);
         }
         isComplete = false;
@@ -511,7 +525,7 @@ public final class SinkTask extends ConnectorTask {
                     : failure.reasons().get(record);
             if (reason != null && !withdrawal().includes(record)) {
                 Header line = LineHeader.find(pending.allHeaders(record));
-                deadLetters.reject(commit, record, line, reason, open(sink).isIdempotent());
+                deadLetters.reject(commit, record, line, reason, isIdempotent);
                 written.add(Place.of(record));
             } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
                 log.warn(

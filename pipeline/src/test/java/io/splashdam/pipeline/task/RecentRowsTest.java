@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class RecentRowsTest {
-    private static final Sink.RowFields FIELDS = new Sink.RowFields(List.of("item"), List.of("item", "price", "stock"));
+    private static final RowFields FIELDS = new RowFields(List.of("item"), List.of("item", "price", "stock"));
 
     @Test
     void aRowWithTwoPartitionsAndTwoValuesIsAConflictInAnyOrder() {

@@ -1,12 +1,10 @@
 package io.splashdam.parquet.matrix;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.streams.serde.JsonSerde;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Keeps the records of some topics for the thread of the test. */
@@ -29,19 +27,6 @@ final class CollectingSink implements SinkConnector {
 
     @Override
     public Sink open(Context context) {
-        return new Sink() {
-            @Override
-            public Map<TopicPartition, Long> positions() {
-                return context.committed();
-            }
-
-            @Override
-            public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets) {
-                collected.addAll(records);
-            }
-
-            @Override
-            public void close() {}
-        };
+        return (records, nextOffsets) -> collected.addAll(records);
     }
 }

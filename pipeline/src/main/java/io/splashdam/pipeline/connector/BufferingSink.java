@@ -1,0 +1,15 @@
+package io.splashdam.pipeline.connector;
+
+import java.io.IOException;
+
+/** Collects the records of several writes before readers of the target see them, as in a file. Used by one thread only. */
+public interface BufferingSink extends Sink {
+    /**
+     * Shows the written records to readers. Called after each write, and regularly while there is none. Failures are those of
+     * {@link #write}.
+     *
+     * @param isForced true if everything has to be completed, and false for only what is due at {@code nowMs}
+     * @return true if nothing is left to complete
+     */
+    boolean complete(long nowMs, boolean isForced) throws IOException;
+}
