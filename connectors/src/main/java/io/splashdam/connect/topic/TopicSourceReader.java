@@ -7,12 +7,10 @@ import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.OutOfRangePolicy;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -71,8 +69,7 @@ final class TopicSourceReader implements Source {
         if (!topicId.isEmpty() && !topicId.equals(copiedId)) {
             changes.put(topic, topicId);
         }
-        this.source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
-        source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, this::onDeleted));
+        this.source = logClient.committedSource(this::onDeleted);
         try {
             assign(partitions, isSame ? committed : Map.of());
         } catch (IOException | RuntimeException e) {

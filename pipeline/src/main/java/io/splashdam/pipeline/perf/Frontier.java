@@ -5,8 +5,6 @@ import io.splashdam.pipeline.runtime.TopicReader;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
-import io.splashdam.streams.engine.time.CommitMetadata;
-import io.splashdam.streams.engine.time.MergeState;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -112,13 +110,12 @@ final class Frontier {
                     continue;
                 }
                 offsets.put(partition, commit.getValue().offset());
-                CommitMetadata metadata =
-                        CommitMetadata.decode(commit.getValue().metadata());
-                long reachedMs = MergeState.reachedBy(metadata).timeMs();
+                long reachedMs = commit.getValue().reachedMs();
                 if (reader.merged().contains(partition.topic())) {
                     mergedMs.put(partition, reachedMs);
                 } else {
-                    inputMs = Math.max(inputMs, Math.max(reachedMs, metadata.partitionTimeMs()));
+                    inputMs = Math.max(
+                            inputMs, Math.max(reachedMs, commit.getValue().partitionTimeMs()));
                 }
             }
             while (!marks.isEmpty() && marks.element().isPassed(offsets, mergedMs)) {

@@ -5,9 +5,6 @@ import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.CommitMetadata;
-import io.splashdam.streams.engine.time.HeldTimes;
-import io.splashdam.streams.engine.time.InputHold;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -94,11 +91,8 @@ final class Chain {
     Map<String, Long> heldMs() {
         Map<String, Long> heldMs = new TreeMap<>();
         applications.forEach(part -> log.latestCommits(part.stage().id())
-                .forEach((partition, commit) -> heldMs.merge(
-                        partition.topic(),
-                        InputHold.committedMs(CommitMetadata.decode(commit.metadata())),
-                        Math::min)));
-        heldMs.values().removeIf(timeMs -> timeMs == HeldTimes.NOTHING);
+                .forEach((partition, commit) ->
+                        commit.heldMs().ifPresent(timeMs -> heldMs.merge(partition.topic(), timeMs, Math::min))));
         return heldMs;
     }
 

@@ -9,7 +9,6 @@ import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.task.OmittedOffsets;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
-import io.splashdam.streams.engine.time.CommitMetadata;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -83,12 +82,9 @@ record Recipient(
             return log.admin().setShareGroupOffsets(group, offsets);
         }
         Map<TopicPartition, Commit> commits = new HashMap<>();
-        offsets.forEach((partition, offset) -> commits.put(partition, commit(offset, new OmittedOffsets(0, offset))));
+        offsets.forEach(
+                (partition, offset) -> commits.put(partition, new OmittedOffsets(0, offset).addTo(Commit.at(offset))));
         log.admin().setOffsets(group, commits);
         return true;
-    }
-
-    static Commit commit(long offset, OmittedOffsets omitted) {
-        return new Commit(offset, omitted.addTo(CommitMetadata.NONE).encode());
     }
 }

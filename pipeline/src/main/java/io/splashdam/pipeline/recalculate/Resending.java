@@ -80,12 +80,12 @@ record Resending(List<Recipient> recipients) {
             stopped.fence();
             Map<TopicPartition, Commit> commits = new HashMap<>();
             log.latestCommits(recipient.group()).forEach((partition, commit) -> {
-                OmittedOffsets omitted = OmittedOffsets.of(commit.metadata());
+                OmittedOffsets omitted = OmittedOffsets.of(commit);
                 Long beginning = beginnings.get(partition);
                 // Kafka Connect overwrites the metadata, so a plugin gets its whole topics.
                 if (beginning != null && (omitted.isUnsent() || !recipient.isOwnSink())) {
                     commits.put(
-                            partition, Recipient.commit(beginning, new OmittedOffsets(omitted.end(), commit.offset())));
+                            partition, new OmittedOffsets(omitted.end(), commit.offset()).addTo(Commit.at(beginning)));
                 }
             });
             if (!commits.isEmpty()) {

@@ -5,7 +5,6 @@ import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.task.TopicHistory;
 import io.splashdam.pipeline.task.TopicScan;
-import io.splashdam.streams.engine.time.CopyHeader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -100,13 +99,6 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
                 .read(
                         partition -> partition < from.size() ? from.get(partition) : 0,
                         ends,
-                        (partition, offset, row) -> receiver.accept(
-                                offset,
-                                new SourceRecord(
-                                        partition,
-                                        row.timestampMs(),
-                                        row.key().copyOfBytes(),
-                                        row.value().copyOfBytes(),
-                                        row.headers())));
+                        (partition, offset, row) -> receiver.accept(offset, TopicHistory.recordOf(partition, row)));
     }
 }

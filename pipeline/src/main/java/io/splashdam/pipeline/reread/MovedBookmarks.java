@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.reread;
 
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.streams.engine.time.CopyHeader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

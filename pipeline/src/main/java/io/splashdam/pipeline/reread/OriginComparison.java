@@ -4,7 +4,6 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.streams.engine.time.CopyHeader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -16,8 +16,6 @@ import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.time.CopyHeader;
 import io.splashdam.streams.engine.time.LoadHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,8 +85,7 @@ public final class TopicRewrite {
     /** Rewrites the topic. Its readers and sources must be stopped. */
     public void run(Pause pause) throws InterruptedException {
         log.info("Topic {} keeps its history, while its sources read their input again", topic.name());
-        try (OutputTransaction transaction =
-                logClient.transaction(topic.pipelineId(), "rewrite", ProcessingGuarantee.EXACTLY_ONCE)) {
+        try (OutputTransaction transaction = logClient.transaction(topic.pipelineId(), "rewrite")) {
             transaction.open();
             RewriteProgress progress = topic.progress()
                     .map(stored -> completeCopies(stored, transaction))
@@ -264,11 +261,8 @@ public final class TopicRewrite {
         topic.read(progress.start(), progress.ends(), (offset, record) -> {
             SourceRecord copy = selection.copyOf(offset, record);
             if (copy != null && offset >= next.get(record.partition())) {
-                row.key().wrapBytes(record.key());
-                row.value().wrapBytes(copy.value());
-                transaction
-                        .topic(topic.name())
-                        .append(record.partition(), row.reuse(record.timestampMs(), copy.headers(), null));
+                row.wrap(record.key(), copy.value(), record.timestampMs(), copy.headers());
+                transaction.topic(topic.name()).append(record.partition(), row);
                 next.set(record.partition(), offset + 1);
                 if (transaction.bufferedBytes() >= maxBytes) {
                     commit(progress.withNext(next), transaction);

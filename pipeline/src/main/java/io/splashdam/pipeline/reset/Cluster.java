@@ -8,7 +8,6 @@ import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.ResetState;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -154,7 +153,7 @@ public record Cluster(LogClient logClient) {
 
     private void write(String topic, int partition, Map<String, String> entries) {
         long nowMs = InstantSource.system().millis();
-        try (var writer = logClient.transaction(topic, "reset", ProcessingGuarantee.AT_LEAST_ONCE)) {
+        try (var writer = logClient.writer(topic, "reset")) {
             entries.forEach(
                     (key, value) -> writer.topic(topic).append(partition, CompactedTopic.row(key, value, nowMs)));
             writer.commit();

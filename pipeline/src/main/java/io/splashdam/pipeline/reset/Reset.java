@@ -10,7 +10,6 @@ import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.ResetState;
 import java.util.HashMap;
 import java.util.List;
@@ -154,8 +153,7 @@ final class Reset {
         plan.journal().emptied().forEach(cluster::create);
         plan.offsets().forEach((group, offsets) -> {
             Map<TopicPartition, Commit> commits = new HashMap<>();
-            offsets.forEach(
-                    (partition, offset) -> commits.put(partition, new Commit(offset, ResetMarker.OFFSET_METADATA)));
+            offsets.forEach((partition, offset) -> commits.put(partition, Commit.at(offset)));
             ProgressTopic.writeCommits(cluster.logClient(), group, commits);
         });
     }

@@ -4,7 +4,6 @@ import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RowReceiver;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.task.Outputs;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ final class Appender implements RowReceiver, AutoCloseable {
     Appender(Cluster cluster, String topic) {
         // The limit of the topic still applies.
         cluster.logClient().allowRecordsOf(MAX_REQUEST_BYTES);
-        this.writer = cluster.logClient().transaction(topic, "reset", ProcessingGuarantee.AT_LEAST_ONCE);
+        this.writer = cluster.logClient().writer(topic, "reset");
         this.output = writer.topic(topic);
     }
 

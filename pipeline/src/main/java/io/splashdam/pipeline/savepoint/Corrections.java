@@ -140,12 +140,12 @@ final class Corrections {
     private void append() {
         try (Appender appender = new Appender(copier.cluster(), topic)) {
             Row deletion = Row.reusable();
-            deletion.value().wrapBytes(null);
             batch.forEach((key, change) -> {
                 if (change.saved < 0) {
-                    deletion.key().wrapBytes(change.key);
                     appender.accept(
-                            change.partition, 0, deletion.reuse(change.timestampMs, List.of(change.mark), null));
+                            change.partition,
+                            0,
+                            deletion.wrap(change.key, null, change.timestampMs, List.of(change.mark)));
                 }
             });
             copier.archive().read(content, (partition, index, row) -> {

@@ -353,9 +353,7 @@ final class Restore {
             for (TopicPartition input : cluster.logClient().committedOffsets(id).keySet()) {
                 if (!deleted.contains(input.topic())) {
                     List<Long> copy = copies.get(input.topic());
-                    offsets.put(
-                            input,
-                            new Commit(copy == null ? 0 : copy.get(input.partition()), ResetMarker.OFFSET_METADATA));
+                    offsets.put(input, Commit.at(copy == null ? 0 : copy.get(input.partition())));
                 }
             }
             for (Manifest.Offset each : saved.offsets()) {

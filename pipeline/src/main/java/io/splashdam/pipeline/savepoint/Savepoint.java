@@ -116,10 +116,7 @@ final class Savepoint {
         inputs.forEach(topic -> cluster.offsets(topic, Start.BEGINNING)
                 .forEach((input, first) -> saved.offsets()
                         .add(new Manifest.Offset(
-                                topic,
-                                input.partition(),
-                                commits.getOrDefault(input, new Commit(first, ResetMarker.OFFSET_METADATA)),
-                                null))));
+                                topic, input.partition(), commits.getOrDefault(input, Commit.at(first)), null))));
         for (String topic : found.own()) {
             if (InternalTopics.hasInternalName(id, topic)) {
                 Manifest.Part records = inputs.contains(topic)

@@ -126,12 +126,10 @@ final class DeadLetters {
             byte @Nullable [] value,
             List<Header> headers,
             long timestampMs) {
-        Row row = Row.reusable();
-        row.key().wrapBytes(key);
-        row.value().wrapBytes(value);
+        Row row = Row.reusable().wrap(key, value, timestampMs, headers);
         TopicOutput output = outputs.topic(topic);
-        if (timestampMs < 0 || output.refusal(row.reuse(timestampMs, headers, null)) != null) {
-            row.reuse(clock.millis(), headers, null);
+        if (timestampMs < 0 || output.refusal(row) != null) {
+            row.wrap(key, value, clock.millis(), headers);
         }
         if (output.refusal(row) instanceof RecordTooLargeException) {
             log.warn("Connector {} truncates the dead letter of {}, which does not fit {}", connector, place, topic);

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.task;
 
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.log.LogClient.Commit;
 
 /**
  * Holds the offsets of a partition that a sink does not write. They are stored in the metadata of its committed offset (ADR 216).
@@ -14,13 +14,12 @@ public record OmittedOffsets(long from, long end) {
     private static final String FROM = "@omit.from";
     private static final String END = "@omit.end";
 
-    public static OmittedOffsets of(String committedMetadata) {
-        var entries = CommitMetadata.decode(committedMetadata).emittedMs();
-        return new OmittedOffsets(entries.getOrDefault(FROM, 0L), entries.getOrDefault(END, 0L));
+    public static OmittedOffsets of(Commit commit) {
+        return new OmittedOffsets(commit.entry(FROM, 0), commit.entry(END, 0));
     }
 
-    public CommitMetadata addTo(CommitMetadata metadata) {
-        return from < end ? metadata.with(FROM, from).with(END, end) : metadata;
+    public Commit addTo(Commit commit) {
+        return from < end ? commit.with(FROM, from).with(END, end) : commit;
     }
 
     /** Returns true if the records before {@link #end} have never been sent. */

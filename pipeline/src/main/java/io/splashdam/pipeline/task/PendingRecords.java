@@ -3,11 +3,9 @@ package io.splashdam.pipeline.task;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.streams.engine.log.SourceBatch;
-import io.splashdam.streams.engine.operator.Column;
-import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.time.PositionHeader;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -21,6 +19,7 @@ final class PendingRecords {
     private static final int MAX_RECORDS = 10_000;
 
     private final long maxBytes;
+    private final Row row = Row.reusable();
     private final List<SinkRecord> records = new ArrayList<>();
 
     /** All headers of the records. The sink does not see those that name their lines and writers. */
@@ -34,29 +33,21 @@ final class PendingRecords {
     }
 
     /** Adds a copy of a record. Its offset counts only after {@link #advance}. */
-    void add(SourceBatch batch, int row, String topicId) {
-        RecordBatch rows = batch.records();
+    void add(SourceBatch batch, int index, String topicId) {
+        batch.wrap(index, row);
         SinkRecord record = new SinkRecord(
                 batch.partition(),
-                batch.baseOffset() + rows.origin(row),
-                rows.timestampMs(row),
-                copy(rows.keys(), row),
-                copy(rows.values(), row),
-                PositionHeader.remove(rows.headers(row)),
+                batch.offset(index),
+                row.timestampMs(),
+                row.key().copyOfBytes(),
+                row.value().copyOfBytes(),
+                PositionHeader.remove(row.headers()),
                 topicId);
         records.add(record);
-        if (record.headers().size() < rows.headers(row).size()) {
-            headers.put(record, rows.headers(row));
+        if (record.headers().size() < row.headers().size()) {
+            headers.put(record, row.headers());
         }
         bytes += RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
-    }
-
-    private static byte @Nullable [] copy(Column column, int row) {
-        if (column.isNull(row)) {
-            return null;
-        }
-        int at = column.at(row);
-        return Arrays.copyOfRange(column.bytes(), at, at + column.length(row));
     }
 
     private static int length(byte @Nullable [] content) {

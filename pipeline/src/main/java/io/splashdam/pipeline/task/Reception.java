@@ -7,6 +7,7 @@ import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.task.Outputs;
 import java.util.List;
 import java.util.UUID;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -83,7 +84,8 @@ final class Reception implements Receiver.Context {
         RuntimeException refusal = task.refusal(record);
         return refusal == null
                 ? null
-                : new Receiver.Refusal(refusal instanceof RecordTooLargeException, SourceTask.reasonOf(refusal));
+                : new Receiver.Refusal(
+                        refusal instanceof RecordTooLargeException, Outputs.reasonForConnectors(refusal));
     }
 
     private record EveryProcess(Runnable endPresence) implements Election {

@@ -7,9 +7,7 @@ import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.task.RecentRows.Conflict;
 import io.splashdam.pipeline.task.RecentRows.Write;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.time.Position;
 import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -34,7 +32,7 @@ final class RowOrderCheck {
     private final String connector;
     private final String system;
     private final Supplier<Withdrawal> returns;
-    private final TimedPosition ignored = new TimedPosition(new Position());
+    private final PositionHeader.Writers writers = new PositionHeader.Writers();
     private Map<String, String> topicIds = Map.of();
     private boolean hasSeveralPartitions;
     private @Nullable RecentRows rows;
@@ -72,8 +70,7 @@ final class RowOrderCheck {
         rows = recent;
         for (int i = 0; i < stored.size(); i++) {
             SinkRecord record = stored.get(i);
-            long writer = PositionHeader.read(
-                    headers.apply(record), record.partition().partition(), ignored);
+            long writer = writers.of(headers.apply(record), record.partition().partition());
             // The key of a return's tombstone need not name its row.
             Conflict conflict = Withdrawal.isMarked(record) ? null : recent.add(record, writer, decoded.get(i));
             if (conflict != null && !isCorrected(conflict)) {

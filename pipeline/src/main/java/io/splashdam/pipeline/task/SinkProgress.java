@@ -3,17 +3,14 @@ package io.splashdam.pipeline.task;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.Sink;
-import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.OutputTransaction;
-import io.splashdam.streams.engine.log.TopicStamps;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.pipeline.GroupOffsets;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,9 +37,11 @@ public final class SinkProgress {
 
     private final String group;
     private final LogClient logClient;
-    private final TopicStamps stamps;
-    private final Map<TopicPartition, Long> committed;
-    private final Map<TopicPartition, String> committedMetadata;
+    private final GroupOffsets groupOffsets;
+    private final Map<TopicPartition, Long> committed = new HashMap<>();
+
+    /** The commits that the group had when the sink was opened. */
+    private final Map<TopicPartition, Commit> opened;
 
     /** The offsets before which the target has all records. */
     private final Map<TopicPartition, Long> written = new HashMap<>();
@@ -55,21 +54,20 @@ public final class SinkProgress {
 
     private boolean isInTarget;
 
-    /** Reads the offsets of the group. The transaction of the sink must be open. */
-    SinkProgress(String group, List<String> topics, LogClient logClient) {
+    /** Reads the offsets of the group. */
+    SinkProgress(String group, GroupOffsets groupOffsets, LogClient logClient) {
         this.group = group;
         this.logClient = logClient;
-        this.stamps = new TopicStamps(logClient);
-        topics.forEach(stamps::remember);
-        this.committed = new HashMap<>(stamps.valid(group, logClient.committedOffsets(group)));
-        this.committedMetadata = logClient.committedMetadata(group, committed.keySet());
+        this.groupOffsets = groupOffsets;
+        this.opened = groupOffsets.read();
+        opened.forEach((partition, commit) -> committed.put(partition, commit.offset()));
     }
 
     /** Lets a stopped sink write some partitions from their beginning, even if its target has stored later positions. */
     public static void startOver(LogClient logClient, String group, List<TopicPartition> partitions) {
-        String metadata = CommitMetadata.NONE.with(START_OVER, 1).encode();
-        Map<TopicPartition, LogClient.Commit> commits = new HashMap<>();
-        partitions.forEach(each -> commits.put(each, new LogClient.Commit(logClient.beginningOffset(each), metadata)));
+        Map<TopicPartition, Commit> commits = new HashMap<>();
+        partitions.forEach(each ->
+                commits.put(each, Commit.at(logClient.beginningOffset(each)).with(START_OVER, 1)));
         if (!commits.isEmpty()) {
             logClient.admin().setOffsets(group, commits);
         }
@@ -110,13 +108,11 @@ public final class SinkProgress {
     /** Returns the offsets of a partition that the sink does not write. */
     OmittedOffsets omitted(TopicPartition partition) {
         return omitted.computeIfAbsent(
-                partition, any -> OmittedOffsets.of(committedMetadata.getOrDefault(partition, "")));
+                partition, any -> OmittedOffsets.of(opened.getOrDefault(partition, Commit.at(0))));
     }
 
     private long entry(TopicPartition partition, String name, long otherwise) {
-        return CommitMetadata.decode(committedMetadata.getOrDefault(partition, ""))
-                .emittedMs()
-                .getOrDefault(name, otherwise);
+        return opened.getOrDefault(partition, Commit.at(0)).entry(name, otherwise);
     }
 
     /**
@@ -176,8 +172,8 @@ public final class SinkProgress {
     }
 
     /** Commits lower offsets, before the target is rewound to them. */
-    void setBack(Map<TopicPartition, Long> offsets, OutputTransaction transaction) {
-        commit(offsets, transaction);
+    void setBack(Map<TopicPartition, Long> offsets) {
+        commit(offsets);
         committed.putAll(offsets);
     }
 
@@ -201,42 +197,36 @@ public final class SinkProgress {
     }
 
     /** Commits that the target is about to receive the records before these offsets. */
-    void announce(Map<TopicPartition, Long> nextOffsets, OutputTransaction transaction) {
+    void announce(Map<TopicPartition, Long> nextOffsets) {
         Map<TopicPartition, Long> unchanged = new HashMap<>(written);
         unchanged.keySet().retainAll(nextOffsets.keySet());
-        commit(unchanged, nextOffsets, transaction);
+        commit(unchanged, nextOffsets);
     }
 
     /** Commits that the target has the records before these offsets. */
-    void commit(Map<TopicPartition, Long> nextOffsets, OutputTransaction transaction) {
-        commit(nextOffsets, nextOffsets, transaction);
+    void commit(Map<TopicPartition, Long> nextOffsets) {
+        commit(nextOffsets, nextOffsets);
         written.putAll(nextOffsets);
     }
 
     /** Commits the offsets of all partitions. Must not be called between {@link #announce} and its commit. */
-    void renew(OffsetRenewal renewal, OutputTransaction transaction, long nowMs) {
-        commit(renewal.renew(written, nowMs), transaction);
+    void renew(long nowMs) {
+        commit(groupOffsets.renew(written, nowMs));
     }
 
-    private void commit(
-            Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> limits, OutputTransaction transaction) {
-        Map<TopicPartition, String> metadata = new HashMap<>();
-        stamps.metadata(offsets).forEach((partition, text) -> {
-            CommitMetadata stamp = CommitMetadata.decode(text);
-            Map<String, Long> entries = new TreeMap<>(stamp.emittedMs());
-            entries.put(LIMIT, limits.getOrDefault(partition, 0L));
+    void renewIfDue(long nowMs) {
+        if (groupOffsets.isRenewalDue(nowMs)) {
+            renew(nowMs);
+        }
+    }
+
+    private void commit(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> limits) {
+        Map<TopicPartition, Commit> commits = new HashMap<>();
+        offsets.forEach((partition, offset) -> {
+            Commit commit = Commit.at(offset).with(LIMIT, limits.getOrDefault(partition, 0L));
             long first = firstOffsets.getOrDefault(partition, 0L);
-            if (first > 0) {
-                entries.put(FIRST, first);
-            }
-            metadata.put(
-                    partition,
-                    omitted(partition)
-                            .addTo(new CommitMetadata(stamp.partitionTimeMs(), entries))
-                            .encode());
+            commits.put(partition, omitted(partition).addTo(first > 0 ? commit.with(FIRST, first) : commit));
         });
-        transaction.offsets(offsets);
-        transaction.offsetMetadata(metadata);
-        transaction.commit();
+        groupOffsets.commit(commits);
     }
 }

@@ -3,7 +3,6 @@ package io.splashdam.pipeline.task;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.OutputTransaction;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -44,9 +43,9 @@ final class SinkReplacement {
     }
 
     /** A crash before the last step repeats the whole replacement. */
-    void publish(SinkProgress progress, OutputTransaction transaction) throws IOException {
+    void publish(SinkProgress progress) throws IOException {
         sink.publish(nextOffsets());
-        progress.commit(nextOffsets(), transaction);
+        progress.commit(nextOffsets());
         pending.finish();
     }
 }

@@ -4,7 +4,6 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.OutputTransaction;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,12 +32,12 @@ final class SinkRewind {
     }
 
     /** @param skipped the withdrawn offsets of all partitions */
-    void run(Map<TopicPartition, OffsetRanges> skipped, OutputTransaction transaction) throws IOException {
+    void run(Map<TopicPartition, OffsetRanges> skipped) throws IOException {
         Map<TopicPartition, Long> lost = firstLost(skipped);
         Map<TopicPartition, Long> positions = new HashMap<>();
         sink.rewind(lost, skipped, lowered -> {
                     positions.putAll(lowered);
-                    progress.setBack(lowered, transaction);
+                    progress.setBack(lowered);
                 })
                 .ifPresent(place -> report(positions, !lost.isEmpty(), skipped, place));
     }

@@ -16,18 +16,14 @@ import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.provenance.TargetOwner;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
-import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.log.Election;
-import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.OutOfRangePolicy;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
-import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.pipeline.GroupOffsets;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.time.LineHeader;
 import java.io.IOException;
@@ -82,7 +78,6 @@ public final class SinkTask extends ConnectorTask {
     private List<TopicPartition> partitions = List.of();
     private @Nullable SinkProgress progress;
     private Map<String, String> topicIds = Map.of();
-    private @Nullable OffsetRenewal renewal;
 
     /** The ends of the unread corrections of a return. They precede new results, which can be in other partitions. */
     private final Map<TopicPartition, Long> correctionEnds = new HashMap<>();
@@ -242,22 +237,22 @@ public final class SinkTask extends ConnectorTask {
             logClient.createTopicIfAbsent(
                     deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
         }
-        OutputTransaction opened = logClient.transaction(group, "sink", ProcessingGuarantee.EXACTLY_ONCE);
+        OutputTransaction opened = logClient.transaction(group, "sink");
         transaction = opened;
         opened.open();
         partitions = partitions();
         nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
         topicIds = topicIds();
         rowOrder.onOpen(partitions.size(), topicIds);
-        SinkProgress checked = new SinkProgress(group, topics, logClient);
+        var offsets = new GroupOffsets(group, topics, logClient, opened, SourceOffsets.topicOf(applicationId));
+        SinkProgress checked = new SinkProgress(group, offsets, logClient);
         progress = checked;
-        RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
+        RecordSource source = logClient.committedSource(this::missedUnlessSkipped);
         recordSource = source;
-        source.setOutOfRangePolicy(OutOfRangePolicy.skippingDeleted(logClient, this::missedUnlessSkipped));
         if (due != null) {
             beginReplacement(due, source);
         } else {
-            continueTarget(checked, source, opened);
+            continueTarget(checked, source, offsets);
         }
     }
 
@@ -275,25 +270,23 @@ public final class SinkTask extends ConnectorTask {
         begun.nextOffsets().forEach((partition, start) -> assign(partition, start, source));
     }
 
-    private void continueTarget(SinkProgress checked, RecordSource source, OutputTransaction opened)
-            throws IOException {
+    private void continueTarget(SinkProgress checked, RecordSource source, GroupOffsets offsets) throws IOException {
         Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, checked.committed(), topicIds));
         sink = openedSink;
         isIdempotent = connector instanceof KeyedSinkConnector keyed
                 && keyed.keyFields().isPresent();
         skipped = withdrawal().skipped(partitions, topicIds, isIdempotent);
         if (openedSink instanceof RewindableSink rewindable) {
-            new SinkRewind(name, rewindable, checked, logClient).run(skipped, opened);
+            new SinkRewind(name, rewindable, checked, logClient).run(skipped);
         }
         checked.readPositions(openedSink);
-        var knownPartitions = new KnownPartitions(logClient, group, SourceOffsets.topicOf(applicationId));
         for (TopicPartition partition : partitions) {
             long reached = checked.reached(partition);
             long start = checked.start(partition, openedSink, isIdempotent);
             if (reached >= 0) {
                 missedUnlessSkipped(partition, reached, start);
             } else if (!checked.isInTarget()) {
-                knownPartitions.expectNew(partition, "To write all records again, use another connector name");
+                offsets.expectNew(partition, "To write all records again, use another connector name");
             }
             assign(partition, start, source);
         }
@@ -304,10 +297,9 @@ public final class SinkTask extends ConnectorTask {
             throw new RetriableFailure("one of the topics " + topics + " was deleted while " + name + " started", null);
         }
         // This also commits what the target has stored shortly before a crash.
-        renewal = new OffsetRenewal(logClient, opened.offsetRenewalMs());
-        checked.renew(renewal, opened, clock.millis());
+        checked.renew(clock.millis());
         if (!checked.isInTarget()) {
-            knownPartitions.onCommitted(Set.copyOf(partitions), clock.millis());
+            offsets.requireOffsets(Set.copyOf(partitions), clock.millis());
         }
     }
 
@@ -399,9 +391,7 @@ public final class SinkTask extends ConnectorTask {
         if (isComplete) {
             isCompletionRequested = false;
         }
-        if (open(renewal).isDue(clock.millis())) {
-            open(progress).renew(open(renewal), open(transaction), clock.millis());
-        }
+        open(progress).renewIfDue(clock.millis());
         if (pending.isEmpty() && clock.millis() >= nextCheckMs) {
             openAgainIfGrown();
         }
@@ -420,7 +410,7 @@ public final class SinkTask extends ConnectorTask {
 
     private void publishIfComplete(SinkReplacement attempt) throws IOException {
         if (attempt.isComplete()) {
-            attempt.publish(open(progress), open(transaction));
+            attempt.publish(open(progress));
             release();
             open();
         }
@@ -443,21 +433,20 @@ public final class SinkTask extends ConnectorTask {
     }
 
     private void addPending(SourceBatch batch, long end) throws IOException {
-        RecordBatch rows = batch.records();
-        if (rows.count() > 0 && !pending.hasAdvanced(batch.partition())) {
-            lags.advance(batch.partition(), batch.baseOffset() + rows.origin(0), rows.timestampMs(0));
+        if (batch.count() > 0 && !pending.hasAdvanced(batch.partition())) {
+            lags.advance(batch.partition(), batch.offset(0), batch.timestampMs(0));
         }
         String topicId = topicIds.getOrDefault(batch.partition().topic(), "");
         OffsetRanges withdrawn = skipped.getOrDefault(batch.partition(), OffsetRanges.NONE);
         OmittedOffsets omitted = replacement == null ? open(progress).omitted(batch.partition()) : OmittedOffsets.NONE;
-        for (int row = 0; row < rows.count() && batch.offset(row) < end; row++) {
+        for (int row = 0; row < batch.count() && batch.offset(row) < end; row++) {
             if (withdrawn.contains(batch.offset(row)) || omitted.contains(batch.offset(row))) {
                 continue;
             }
             pending.add(batch, row, topicId);
             if (pending.isFull()) {
                 // Flushes within the batch, because a fetched batch may be much larger than the limit.
-                pending.advance(batch.partition(), batch.baseOffset() + rows.origin(row) + 1);
+                pending.advance(batch.partition(), batch.offset(row) + 1);
                 flush();
             }
         }
@@ -470,7 +459,7 @@ public final class SinkTask extends ConnectorTask {
         List<SinkRecord> left = pending.records();
         Map<TopicPartition, Long> next = pending.nextOffsets();
         if (replacement == null && open(progress).isInTarget()) {
-            open(progress).announce(next, commit);
+            open(progress).announce(next);
         }
         isComplete = false;
         boolean isWritten = false;
@@ -481,14 +470,14 @@ public final class SinkTask extends ConnectorTask {
             } catch (RejectedRecords e) {
                 reject(e, commit, left);
             } catch (RetriableFailure e) {
-                commitWritten(e.writtenOffsets(), commit);
+                commitWritten(e.writtenOffsets());
                 throw e;
             }
         }
         if (replacement != null) {
             replacement.onWritten(next);
         } else {
-            open(progress).commit(next, commit);
+            open(progress).commit(next);
         }
         next.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
         lettered.removeIf(place -> place.offset < next.getOrDefault(place.partition, 0L));
@@ -500,9 +489,9 @@ public final class SinkTask extends ConnectorTask {
         onCommitted();
     }
 
-    private void commitWritten(Map<TopicPartition, Long> written, OutputTransaction commit) {
+    private void commitWritten(Map<TopicPartition, Long> written) {
         if (!written.isEmpty() && replacement == null) {
-            open(progress).commit(written, commit);
+            open(progress).commit(written);
             records.add(pending.records().stream()
                     .filter(record -> record.offset() < written.getOrDefault(record.partition(), 0L))
                     .count());

@@ -1,8 +1,6 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.streams.engine.log.LoadState;
-import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.LoadHeader;
 import java.time.InstantSource;
 import java.util.BitSet;
 import org.apache.kafka.common.header.Header;
@@ -13,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * without records is not recorded. Owned by the thread of the source.
  */
 final class SourceLoads {
-    private final Load.Origin origin;
+    private final String pipeline;
+    private final String source;
     private final InstantSource clock;
     private final BitSet namedPartitions = new BitSet();
 
@@ -23,8 +22,9 @@ final class SourceLoads {
     /** True while the records that the source passes on belong to a load. */
     private boolean isLoading;
 
-    SourceLoads(Load.Origin origin, InstantSource clock) {
-        this.origin = origin;
+    SourceLoads(String pipeline, String source, InstantSource clock) {
+        this.pipeline = pipeline;
+        this.source = source;
         this.clock = clock;
     }
 
@@ -65,7 +65,7 @@ final class SourceLoads {
             // The time keeps the numbers ascending even if the offsets have been deleted.
             state = new LoadState(Math.max(state.number() + 1, clock.millis()), 0, true);
         }
-        return LoadHeader.naming(new Load(origin, state.number(), isOfRunToEnd));
+        return state.header(pipeline, source, isOfRunToEnd);
     }
 
     /** Called when a record with the {@link #header} has been appended. */

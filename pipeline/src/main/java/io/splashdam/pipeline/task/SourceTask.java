@@ -13,11 +13,9 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
 import io.splashdam.streams.engine.task.PartitionHash;
-import io.splashdam.streams.engine.task.TopicLimits;
-import io.splashdam.streams.engine.time.Load;
 import io.splashdam.streams.engine.time.LoadHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -93,7 +91,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         this.system = connector.system();
         this.logClient = logClient;
         this.offsets = new SourceOffsets(applicationId, name);
-        this.loads = new SourceLoads(new Load.Origin(applicationId, name), clock);
+        this.loads = new SourceLoads(applicationId, name, clock);
         this.deadLetters = new DeadLetters("source", this);
         this.reception = connector
                 .unwrap(Receiver.Factory.class)
@@ -140,7 +138,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         }
         OutputTransaction opened = reception != null
                 ? reception.transaction(applicationId, "source-" + name)
-                : logClient.transaction(applicationId, "source-" + name, ProcessingGuarantee.EXACTLY_ONCE);
+                : logClient.transaction(applicationId, "source-" + name);
         transaction = opened;
         opened.open();
         // Read the offsets after the transaction is open: from then on, no other instance can change them.
@@ -281,14 +279,13 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         int partition = record.partition() >= 0
                 ? record.partition() % output.partitionCount()
                 : partition(sourcePartition, record.key(), output.partitionCount());
-        row.key().wrapBytes(record.key());
-        row.value().wrapBytes(record.value());
         long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
         Header loadName = loads.header(partition, !supervisor().isService() && startLoad != StartLoad.ENDED);
-        RuntimeException refusal = output.refusal(row.reuse(timestampMs, headersOf(record, loadName), null));
+        RuntimeException refusal =
+                output.refusal(row.wrap(record.key(), record.value(), timestampMs, headersOf(record, loadName)));
         addPending(bytesOf(record));
         if (refusal != null) {
-            deadLetters.reject(transaction(), place.get(), record, reasonOf(refusal));
+            deadLetters.reject(transaction(), place.get(), record, Outputs.reasonForConnectors(refusal));
             pendingRejected++;
             return false;
         }
@@ -309,21 +306,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     /** Returns the exception with which the topic would refuse a record that belongs to no load, or null. */
     @Nullable
     RuntimeException refusal(SourceRecord record) {
-        row.key().wrapBytes(record.key());
-        row.value().wrapBytes(record.value());
-        return transaction().topic(topic).refusal(row.reuse(clock.millis(), headersOf(record, null), null));
-    }
-
-    /** Returns the message of a refusal without the remedies that are for topologies. */
-    static String reasonOf(RuntimeException refusal) {
-        return String.valueOf(refusal.getMessage())
-                .replace(TopicLimits.OR_SKIP, "")
-                .replace(
-                        TopicLimits.AND_OF_PRODUCER,
-                        Remedy.flagOrJava(
-                                        "(with --embedded, set broker.message.max.bytes)",
-                                        "(or message.max.bytes of the broker)")
-                                + ", or");
+        return transaction()
+                .topic(topic)
+                .refusal(row.wrap(record.key(), record.value(), clock.millis(), headersOf(record, null)));
     }
 
     private static long bytesOf(SourceRecord record) {

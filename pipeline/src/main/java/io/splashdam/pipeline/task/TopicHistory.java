@@ -35,7 +35,8 @@ public record TopicHistory(LogClient logClient, String topic, String sourceName)
                         isDone::get);
     }
 
-    private static SourceRecord recordOf(int partition, Row row) {
+    /** Returns a copy of a record that a {@link TopicScan} has read. */
+    public static SourceRecord recordOf(int partition, Row row) {
         return new SourceRecord(
                 partition,
                 row.timestampMs(),

@@ -6,9 +6,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.RowReceiver;
 import io.splashdam.streams.engine.log.SourceBatch;
-import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +28,7 @@ public record TopicScan(LogClient logClient, String topic) {
     public void read(IntToLongFunction from, List<Long> ends, RowReceiver receiver, BooleanSupplier isDone) {
         Set<TopicPartition> open = new HashSet<>();
         Row row = Row.reusable();
-        try (RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE)) {
+        try (RecordSource source = logClient.committedSource((partition, missedFrom, missedEnd) -> {})) {
             for (int number = 0; number < ends.size(); number++) {
                 TopicPartition partition = new TopicPartition(topic, number);
                 long first = Math.max(from.applyAsLong(number), logClient.beginningOffset(partition));
@@ -41,23 +39,10 @@ public record TopicScan(LogClient logClient, String topic) {
             }
             while (!open.isEmpty() && !isDone.getAsBoolean()) {
                 SourceBatch batch = poll(source, open);
-                RecordBatch records = batch.records();
+
                 long end = ends.get(batch.partition().partition());
-                for (int i = 0; i < records.count() && batch.offset(i) < end; i++) {
-                    row.key()
-                            .wrapBytes(
-                                    records.keys().bytes(),
-                                    records.keys().at(i),
-                                    records.keys().length(i));
-                    row.value()
-                            .wrapBytes(
-                                    records.values().bytes(),
-                                    records.values().at(i),
-                                    records.values().length(i));
-                    receiver.accept(
-                            batch.partition().partition(),
-                            batch.offset(i),
-                            row.reuse(records.timestampMs(i), records.headers(i), null));
+                for (int i = 0; i < batch.count() && batch.offset(i) < end; i++) {
+                    receiver.accept(batch.partition().partition(), batch.offset(i), batch.wrap(i, row));
                 }
                 if (batch.nextOffset() >= end) {
                     open.remove(batch.partition());

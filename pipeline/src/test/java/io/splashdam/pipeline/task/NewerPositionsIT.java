@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.GroupOffsets;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,9 @@ class NewerPositionsIT {
                     .get();
         }
 
-        assertThatThrownBy(() -> new SinkProgress("app-out", List.of("orders"), log))
-                .hasMessageContainingAll(REFUSAL);
+        try (var transaction = log.transaction("app-out", "sink")) {
+            var offsets = new GroupOffsets("app-out", List.of("orders"), log, transaction, "unused");
+            assertThatThrownBy(() -> new SinkProgress("app-out", offsets, log)).hasMessageContainingAll(REFUSAL);
+        }
     }
 }

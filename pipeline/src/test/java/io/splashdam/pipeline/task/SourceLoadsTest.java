@@ -3,14 +3,13 @@ package io.splashdam.pipeline.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.streams.engine.log.LoadState;
-import io.splashdam.streams.engine.time.Load;
 import java.time.Instant;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
 class SourceLoadsTest {
     private final SourceLoads loads =
-            new SourceLoads(new Load.Origin("revenue", "orders"), InstantSource.fixed(Instant.ofEpochMilli(500)));
+            new SourceLoads("revenue", "orders", InstantSource.fixed(Instant.ofEpochMilli(500)));
 
     @Test
     void firstRecordOfEachPartitionAndTransactionNamesTheLoad() {

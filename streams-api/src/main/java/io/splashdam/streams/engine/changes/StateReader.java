@@ -4,9 +4,9 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.time.CommitMetadata;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -164,7 +164,7 @@ final class StateReader {
     boolean isProcessed(String topic) {
         if (processed == null) {
             processed = logClient.committedMetadata(applicationId, offsets().keySet()).entrySet().stream()
-                    .filter(each -> !each.getValue().equals(ResetMarker.OFFSET_METADATA))
+                    .filter(each -> !each.getValue().equals(CommitMetadata.NONE.encode()))
                     .filter(each -> !each.getValue().isEmpty() && offsets().getOrDefault(each.getKey(), 0L) > 0)
                     .map(each -> each.getKey().topic())
                     .collect(Collectors.toSet());

@@ -87,7 +87,7 @@ public final class ProgressTopic {
             Map<TopicPartition, Commit> commits,
             Function<ProgressTopic, BiFunction<TopicPartition, CommitMetadata, CommitMetadata>> step) {
         Map<TopicPartition, Commit> converted = new HashMap<>(commits);
-        try (var writer = logClient.transaction(id, "progress", ProcessingGuarantee.AT_LEAST_ONCE)) {
+        try (var writer = logClient.writer(id, "progress")) {
             var progress = new ProgressTopic(id, ProcessingGuarantee.EXACTLY_ONCE, logClient, writer);
             commits.forEach((input, commit) -> {
                 CommitMetadata metadata = CommitMetadata.decode(commit.metadata());

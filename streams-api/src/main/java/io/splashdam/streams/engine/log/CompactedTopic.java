@@ -4,7 +4,6 @@ import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.EngineConfig;
-import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.Outputs;
 import java.nio.charset.StandardCharsets;
@@ -35,8 +34,7 @@ public final class CompactedTopic {
             LogClient logClient, String applicationId, String topic, Map<String, ?> values, long nowMs) {
         logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
         // A transaction would fence other instances that start at the same time. They write the same records.
-        try (OutputTransaction writer =
-                logClient.transaction(applicationId, "definitions", ProcessingGuarantee.AT_LEAST_ONCE)) {
+        try (OutputTransaction writer = logClient.writer(applicationId, "definitions")) {
             // The version must be stored before anything that another version would misread.
             String version = String.valueOf(FormatVersion.APPLICATION.current());
             writer.topic(topic).append(0, row(FormatVersion.KEY, version, nowMs));
@@ -49,10 +47,8 @@ public final class CompactedTopic {
 
     /** Returns a record for such a topic. An empty value deletes its key. */
     public static Row row(String key, String value, long nowMs) {
-        Row row = Row.reusable();
-        row.key().wrapBytes(key.getBytes(StandardCharsets.UTF_8));
-        row.value().wrapBytes(value.isEmpty() ? null : value.getBytes(StandardCharsets.UTF_8));
-        return row.reuse(nowMs, List.of(), null);
+        byte[] bytes = value.isEmpty() ? null : value.getBytes(StandardCharsets.UTF_8);
+        return Row.reusable().wrap(key.getBytes(StandardCharsets.UTF_8), bytes, nowMs, List.of());
     }
 
     /** Returns the last committed value of each key in a partition of any topic. */

@@ -1,10 +1,8 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.topology.FillStep;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,9 +96,6 @@ public final class Fills {
 
     /** Adds the progress of a task to its next commit. */
     public void write(Outputs outputs, String key, String next, long nowMs) {
-        Row row = Row.reusable();
-        row.key().wrapBytes(key.getBytes(StandardCharsets.UTF_8));
-        row.value().wrapBytes((NEXT + "=" + next).getBytes(StandardCharsets.UTF_8));
-        outputs.topic(topic).append(0, row.reuse(nowMs, List.of(), null));
+        outputs.topic(topic).append(0, CompactedTopic.row(key, NEXT + "=" + next, nowMs));
     }
 }

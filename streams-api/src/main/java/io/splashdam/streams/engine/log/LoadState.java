@@ -1,7 +1,10 @@
 package io.splashdam.streams.engine.log;
 
+import io.splashdam.streams.engine.time.Load;
+import io.splashdam.streams.engine.time.LoadHeader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,15 @@ public record LoadState(long number, long transactions, boolean isOpen) {
     /** Returns the state of this load if it ends without further records. */
     public LoadState ended() {
         return new LoadState(number, transactions, false);
+    }
+
+    /**
+     * Returns the header by which a record names this load. It must precede all other headers of the record.
+     *
+     * @param isOfRunToEnd true if the source stops at the end of its data
+     */
+    public Header header(String pipeline, String source, boolean isOfRunToEnd) {
+        return LoadHeader.naming(new Load(new Load.Origin(pipeline, source), number, isOfRunToEnd));
     }
 
     public String text() {

@@ -9,6 +9,10 @@ import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.time.InputHold;
+import io.splashdam.streams.engine.time.MergeState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +139,17 @@ public interface LogClient extends LogConnection {
      */
     RecordSource source(ProcessingGuarantee guarantee);
 
+    /** Returns a new source of committed records. It passes over records that have been deleted, and reports each such move. */
+    default RecordSource committedSource(RecordSource.MoveListener listener) {
+        RecordSource source = source(ProcessingGuarantee.EXACTLY_ONCE);
+        source.setOutOfRangePolicy((partition, position, truncatedAt) -> {
+            long next = OutOfRangePolicy.skippingDeleted(this).continueAt(partition, position, truncatedAt);
+            listener.onMoved(partition, position, next);
+            return next;
+        });
+        return source;
+    }
+
     /** Returns a new source like {@link #source}, for the topics of global stores. */
     default RecordSource globalSource(ProcessingGuarantee guarantee) {
         return source(guarantee);
@@ -153,6 +168,16 @@ public interface LogClient extends LogConnection {
      *     application id it identifies the transaction, so that earlier runs and other instances are fenced
      */
     OutputTransaction transaction(String applicationId, String taskGroup, ProcessingGuarantee guarantee);
+
+    /** Returns a new transaction whose commits are atomic, and which fences earlier ones with the same names. */
+    default OutputTransaction transaction(String applicationId, String taskGroup) {
+        return transaction(applicationId, taskGroup, ProcessingGuarantee.EXACTLY_ONCE);
+    }
+
+    /** Returns a new writer whose commits are not atomic. It fences no other writer, and its offsets have no gaps. */
+    default OutputTransaction writer(String applicationId, String taskGroup) {
+        return transaction(applicationId, taskGroup, ProcessingGuarantee.AT_LEAST_ONCE);
+    }
 
     /**
      * Returns an exactly-once {@link #transaction} for work that all processes do at the same time. It fences only earlier
@@ -217,8 +242,40 @@ public interface LogClient extends LogConnection {
         return committedOffsets(applicationId);
     }
 
-    /** A committed offset and its metadata. */
-    record Commit(long offset, String metadata) {}
+    /** A committed offset and its metadata, which has the format of {@link CommitMetadata}. */
+    record Commit(long offset, String metadata) {
+        /** Returns a commit without times. With empty metadata, an application would warn that its times are lost. */
+        public static Commit at(long offset) {
+            return new Commit(offset, CommitMetadata.NONE.encode());
+        }
+
+        /** Returns a copy with a further entry in its metadata. */
+        public Commit with(String name, long value) {
+            return new Commit(
+                    offset, CommitMetadata.decode(metadata).with(name, value).encode());
+        }
+
+        /** Returns the value of an entry of the metadata, or {@code otherwise} if there is none. */
+        public long entry(String name, long otherwise) {
+            return CommitMetadata.decode(metadata).emittedMs().getOrDefault(name, otherwise);
+        }
+
+        /** Returns the largest timestamp of the processed records, or -1. */
+        public long partitionTimeMs() {
+            return CommitMetadata.decode(metadata).partitionTimeMs();
+        }
+
+        /** Returns a logical time that the unread records of an ordered input do not precede. */
+        public long reachedMs() {
+            return MergeState.reachedBy(CommitMetadata.decode(metadata)).timeMs();
+        }
+
+        /** Returns the event time that arriving records held at the commit, if any. */
+        public OptionalLong heldMs() {
+            long heldMs = InputHold.committedMs(CommitMetadata.decode(metadata));
+            return heldMs == HeldTimes.NOTHING ? OptionalLong.empty() : OptionalLong.of(heldMs);
+        }
+    }
 
     /** Returns {@link #latestCommittedOffsets} with their metadata, which may be of a later commit. */
     default Map<TopicPartition, Commit> latestCommits(String applicationId) {

@@ -19,20 +19,6 @@ public interface OutOfRangePolicy {
         throw new LogAccessFailure("Topic " + topic + " has been deleted and created again; restart its reader", null);
     }
 
-    /** Receives the offsets from which and to which a source moves. */
-    interface Listener {
-        void onMoved(TopicPartition partition, long fromOffset, long toOffset);
-    }
-
-    /** Returns a policy like {@link #skippingDeleted(LogClient)} that reports each move. */
-    static OutOfRangePolicy skippingDeleted(LogClient logClient, Listener listener) {
-        return (partition, position, truncatedAt) -> {
-            long next = skippingDeleted(logClient).continueAt(partition, position, truncatedAt);
-            listener.onMoved(partition, position, next);
-            return next;
-        };
-    }
-
     /**
      * Returns the policy of readers without {@code auto.offset.reset}. It passes over deleted records, and fails if the
      * records that have been read belong to an earlier topic with the same name.

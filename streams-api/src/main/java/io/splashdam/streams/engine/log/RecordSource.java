@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads records from the log. Used by one thread, except {@link #wakeup}. */
 public interface RecordSource extends AutoCloseable {
+    /** Receives the offsets from which and to which a source moves, because its position is not in the log. */
+    interface MoveListener {
+        void onMoved(TopicPartition partition, long fromOffset, long toOffset);
+    }
+
     /**
      * Replaces {@link OutOfRangePolicy#skippingDeleted}. Must be called before {@link #assign}. The source reports each
      * new position with an empty batch, so that it is committed.

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.time.CommitMetadata;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -34,9 +33,6 @@ public final class ResetMarker {
     /** The same for the key of the offset of a partition. */
     static final String PROCESSED = "processed/";
 
-    /** The metadata of the offsets that a reset sets. With none, the application would warn that its times are lost. */
-    public static final String OFFSET_METADATA = CommitMetadata.NONE.encode();
-
     private ResetMarker() {}
 
     /** Returns the name of an application's topic. */
@@ -68,8 +64,7 @@ public final class ResetMarker {
         Map<String, Long> times = new HashMap<>();
         logClient
                 .latestCommits(applicationId)
-                .forEach((input, commit) -> times.merge(
-                        input.topic(), CommitMetadata.decode(commit.metadata()).partitionTimeMs(), Math::max));
+                .forEach((input, commit) -> times.merge(input.topic(), commit.partitionTimeMs(), Math::max));
         times.values().removeIf(timeMs -> timeMs < 0);
         return times;
     }

@@ -2,6 +2,8 @@ package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.serde.StandardCodecs;
 
 /**
  * Holds records of one partition as they were read by a source.
@@ -80,6 +82,22 @@ public final class SourceBatch {
     /** Returns the offset of a row, or {@link #nextOffset} if the index is the number of rows. */
     public long offset(int index) {
         return index < records.count() ? baseOffset + records.origin(index) : nextOffset;
+    }
+
+    /** Returns the number of records. */
+    public int count() {
+        return records.count();
+    }
+
+    public long timestampMs(int index) {
+        return records.timestampMs(index);
+    }
+
+    /** Makes a {@linkplain Row#reusable reusable} row refer to the bytes of a record, without copying them. */
+    public Row wrap(int index, Row reusable) {
+        records.keys().wrap(index, StandardCodecs.BYTE_ARRAY, reusable.key());
+        records.values().wrap(index, StandardCodecs.BYTE_ARRAY, reusable.value());
+        return reusable.reuse(records.timestampMs(index), records.headers(index), null);
     }
 
     /** Returns the partition from which the records were read. */

@@ -52,14 +52,6 @@ public final class TopicStamps {
         return metadata.with(stamp.name(partition, offset), stamp.topicId());
     }
 
-    /** Returns the metadata for offsets that have nothing but a stamp. */
-    public Map<TopicPartition, String> metadata(Map<TopicPartition, Long> offsets) {
-        Map<TopicPartition, String> metadata = new HashMap<>();
-        offsets.forEach((partition, offset) -> metadata.put(
-                partition, add(partition, offset, CommitMetadata.NONE).encode()));
-        return metadata;
-    }
-
     /** Returns the committed offsets of a group, except those that were read from an earlier topic with the same name. */
     public Map<TopicPartition, Long> valid(String group, Map<TopicPartition, Long> committed) {
         Map<TopicPartition, Long> valid = new HashMap<>(committed);

@@ -99,6 +99,14 @@ public final class Row {
         return this;
     }
 
+    /** Makes a {@link #reusable} row refer to a serialized record that no input record has caused. */
+    public Row wrap(
+            byte @Nullable [] nextKey, byte @Nullable [] nextValue, long nextTimestampMs, List<Header> nextHeaders) {
+        key.wrapBytes(nextKey);
+        value.wrapBytes(nextValue);
+        return reuse(nextTimestampMs, nextHeaders, null);
+    }
+
     /** Returns the input record that has caused this one, or null if there is none. */
     public @Nullable Origin origin() {
         return origin;

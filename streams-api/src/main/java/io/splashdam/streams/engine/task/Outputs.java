@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.time.TimedPosition;
 
 /** Writes the records of sinks and changelogs to the log. Used by the task's thread. */
@@ -23,6 +24,15 @@ public interface Outputs {
     /** Returns true if records reach the log even if no commit follows. */
     default boolean writesWithoutCommit() {
         return false;
+    }
+
+    /** Returns the message of a {@linkplain SinkTarget#refusal refusal} without the remedies that only topologies have. */
+    static String reasonForConnectors(RuntimeException refusal) {
+        Remedy ofBroker = Remedy.flagOrJava(
+                "(with --embedded, set broker.message.max.bytes)", "(or message.max.bytes of the broker)");
+        return String.valueOf(refusal.getMessage())
+                .replace(TopicLimits.OR_SKIP, "")
+                .replace(TopicLimits.AND_OF_PRODUCER, ofBroker + ", or");
     }
 
     /** Writes records to one topic. They are copied, and written with the next commit. */

@@ -19,7 +19,7 @@ public record TopicLimits(String topic, long maxBytes, boolean requiresKeys) {
     /** The remedies in a refusal that do not apply to connectors. */
     public static final String OR_SKIP = ", or skip such records with production.exception.handler=continue";
 
-    public static final String AND_OF_PRODUCER = "and max.request.size of the producer,";
+    static final String AND_OF_PRODUCER = "and max.request.size of the producer,";
 
     private static final int BATCH_HEADER_BYTES = 61;
 

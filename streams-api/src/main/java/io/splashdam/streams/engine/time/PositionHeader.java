@@ -21,10 +21,22 @@ public final class PositionHeader {
     /** The writer of records that do not name one. */
     public static final long NO_WRITER = 0;
 
-    static final String KEY = "splashdam.position";
+    /** Other headers have this key too, and a negative first byte: a {@link LoadHeader}, and that of a copy in a pipeline. */
+    public static final String KEY = "splashdam.position";
+
     private static final byte VERSION = 2;
 
     private PositionHeader() {}
+
+    /** Finds the writers of records whose positions are not needed. Owned by one thread. */
+    public static final class Writers {
+        private final TimedPosition ignored = new TimedPosition(new Position());
+
+        /** Returns the writer of a record, or {@link #NO_WRITER} if it has no valid header. */
+        public long of(List<Header> headers, int partition) {
+            return read(headers, partition, ignored);
+        }
+    }
 
     /** Returns the headers with that of a position. */
     public static List<Header> add(List<Header> headers, long writer, TimedPosition timedPosition, ByteSink buffer) {

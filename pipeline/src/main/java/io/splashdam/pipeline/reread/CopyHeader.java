@@ -1,5 +1,7 @@
-package io.splashdam.streams.engine.time;
+package io.splashdam.pipeline.reread;
 
+import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.streams.engine.time.PositionHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param formerOffset the offset that the record had before the rewrite
  * @param isReplaced true if the record stays only if the new reading of its source has it too
  */
-public record CopyHeader(long formerOffset, boolean isReplaced) {
+record CopyHeader(long formerOffset, boolean isReplaced) {
 
     private static final byte KEPT = -5;
     private static final byte REPLACED = -6;
     private static final int BYTES = 1 + Long.BYTES;
 
     /** Returns null unless a record is a copy. */
-    public static @Nullable CopyHeader of(List<Header> headers) {
+    static @Nullable CopyHeader of(List<Header> headers) {
         byte[] value =
                 headers.isEmpty() || !PositionHeader.KEY.equals(headers.get(0).key())
                         ? null
@@ -36,12 +38,12 @@ public record CopyHeader(long formerOffset, boolean isReplaced) {
     }
 
     /** Returns the headers of a record as its writer has made them. The load that it may name is over. */
-    public static List<Header> remove(List<Header> headers) {
+    static List<Header> remove(List<Header> headers) {
         return of(headers) == null && LoadHeader.load(headers) == null ? headers : headers.subList(1, headers.size());
     }
 
     /** Returns the headers for the copy of a record. */
-    public List<Header> addTo(List<Header> headers) {
+    List<Header> addTo(List<Header> headers) {
         ByteBuffer value =
                 ByteBuffer.allocate(BYTES).put(isReplaced ? REPLACED : KEPT).putLong(formerOffset);
         List<Header> all = new ArrayList<>(remove(headers));

@@ -1,0 +1,99 @@
+package io.splashdam.streams.engine.pipeline;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.commit.OffsetRenewal;
+import io.splashdam.streams.engine.log.KnownPartitions;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.TopicStamps;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.time.CommitMetadata;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Keeps the offsets of a sink in its consumer group, with the protections that those of an application have. An offset does not
+ * apply to a topic that has been created again (ADR 62), does not expire, and is not lost unnoticed (ADR 129). Owned by the
+ * thread of the sink.
+ */
+public final class GroupOffsets {
+    private final String group;
+    private final LogClient logClient;
+    private final OutputTransaction transaction;
+    private final TopicStamps stamps;
+    private final OffsetRenewal renewal;
+    private final KnownPartitions known;
+
+    /**
+     * Must be called before the first record of the topics is read.
+     *
+     * @param transaction commits the offsets. It must be open
+     * @param recordsTopic the compacted topic that records which partitions have offsets
+     */
+    public GroupOffsets(
+            String group,
+            List<String> topics,
+            LogClient logClient,
+            OutputTransaction transaction,
+            String recordsTopic) {
+        this.group = group;
+        this.logClient = logClient;
+        this.transaction = transaction;
+        this.stamps = new TopicStamps(logClient);
+        this.renewal = new OffsetRenewal(logClient, transaction.offsetRenewalMs());
+        this.known = new KnownPartitions(logClient, group, recordsTopic);
+        topics.forEach(stamps::remember);
+    }
+
+    /** Returns the commits of the group, except those for earlier topics with the same names. */
+    public Map<TopicPartition, Commit> read() {
+        Map<TopicPartition, Long> offsets = stamps.valid(group, logClient.committedOffsets(group));
+        Map<TopicPartition, String> metadata = logClient.committedMetadata(group, offsets.keySet());
+        Map<TopicPartition, Commit> commits = new HashMap<>();
+        offsets.forEach((partition, offset) ->
+                commits.put(partition, new Commit(offset, metadata.getOrDefault(partition, ""))));
+        return commits;
+    }
+
+    /**
+     * Checks that a partition without an offset is not among those of {@link #requireOffsets}, or has never had a record.
+     *
+     * @param toStartOver tells the user how to process everything again
+     * @throws StartFailure if the offset has been lost
+     */
+    public void expectNew(TopicPartition partition, String toStartOver) {
+        known.expectNew(partition, toStartOver);
+    }
+
+    /** Records that the offsets of these partitions have been committed. */
+    public void requireOffsets(Set<TopicPartition> partitions, long nowMs) {
+        known.onCommitted(partitions, nowMs);
+    }
+
+    /** Commits the transaction with these offsets. */
+    public void commit(Map<TopicPartition, Commit> commits) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<TopicPartition, String> metadata = new HashMap<>();
+        commits.forEach((partition, commit) -> {
+            offsets.put(partition, commit.offset());
+            CommitMetadata own = CommitMetadata.decode(commit.metadata());
+            metadata.put(partition, stamps.add(partition, commit.offset(), own).encode());
+        });
+        transaction.offsets(offsets);
+        transaction.offsetMetadata(metadata);
+        transaction.commit();
+    }
+
+    /** Returns true if all offsets have to be committed again, so that they do not expire. */
+    public boolean isRenewalDue(long nowMs) {
+        return renewal.isDue(nowMs);
+    }
+
+    /** Returns the offsets to commit for a renewal, which are those of the topics that still exist. */
+    public Map<TopicPartition, Long> renew(Map<TopicPartition, Long> positions, long nowMs) {
+        return renewal.renew(positions, nowMs);
+    }
+}
