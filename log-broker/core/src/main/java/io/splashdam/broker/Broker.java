@@ -56,7 +56,6 @@ import io.splashdam.broker.share.SharePartitions;
 import io.splashdam.broker.supervision.Supervisor;
 import io.splashdam.broker.telemetry.RemoteReports;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
@@ -463,10 +462,11 @@ public final class Broker implements AutoCloseable {
     /**
      * Opens the web console on an address, until the broker is closed.
      *
+     * @param listener {@code HOST:PORT} or {@code auto}, as for {@code console.listener}
      * @throws IOException if the address cannot be bound, or {@code splashdam-console} is missing
      */
-    public ConsoleFactory.Server openConsole(InetSocketAddress address) throws IOException {
-        return endpoints.openConsole(address);
+    public ConsoleFactory.Server openConsole(String listener) throws IOException {
+        return endpoints.openConsole(listener);
     }
 
     /** Notes the fetch of another broker, which shows that this one can be reached. */

@@ -6,7 +6,6 @@ import io.splashdam.broker.console.WebConsole;
 import io.splashdam.broker.monitoring.BrokerMonitoring;
 import io.splashdam.broker.peer.Peers;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.ServiceLoader;
@@ -52,13 +51,13 @@ final class BrokerEndpoints {
         return hasListener;
     }
 
-    ConsoleFactory.Server openConsole(InetSocketAddress address) throws IOException {
+    ConsoleFactory.Server openConsole(String listener) throws IOException {
         WebConsole web = webConsole();
         if (web == null) {
             throw new IOException("Cannot open the console: add the dependency io.splashdam:splashdam-console.");
         }
         synchronized (toClose) {
-            ConsoleFactory.Server server = monitoring.serve(address);
+            ConsoleFactory.Server server = monitoring.serve(listener);
             toClose.push(server);
             web.startRecording();
             return server;

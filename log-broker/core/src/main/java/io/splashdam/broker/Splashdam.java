@@ -10,7 +10,6 @@ import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.peer.ControlPlane;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -181,7 +180,7 @@ public final class Splashdam implements AutoCloseable {
      */
     public URI console(int port) {
         try {
-            ConsoleFactory.Server server = broker.openConsole(new InetSocketAddress("127.0.0.1", port));
+            ConsoleFactory.Server server = broker.openConsole("127.0.0.1:" + port);
             return URI.create("http://" + server.host() + ":" + server.port() + "/");
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);

@@ -10,13 +10,14 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.http.ApplicationConsole;
+import io.splashdam.streams.http.ConsoleHost;
 import io.splashdam.streams.http.StateServer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds the HTTP servers of a run: that of {@code --http}, and the console unless an embedded broker serves it. */
+/** Holds the HTTP servers of a run: that of {@code --http}, and the console. On an embedded broker, the console belongs to the broker. */
 final class HttpServers implements AutoCloseable {
     /** The settings that also apply to a pipeline without applications. */
     static final List<String> SETTINGS = List.of("state.server.login.required", "state.server.host.names");
@@ -25,6 +26,7 @@ final class HttpServers implements AutoCloseable {
 
     private @Nullable StateServer http;
     private @Nullable ApplicationConsole console;
+    private @Nullable String consoleUrl;
     private volatile Runnable stopReceiving = () -> {};
 
     /** Opens the servers for a pipeline that has not started. Logins are checked with the settings of its first application. */
@@ -45,7 +47,12 @@ final class HttpServers implements AutoCloseable {
             pipeline.connectors().unwrap(ConnectorSites.class).showOn(http.unwrap(Site.class));
         }
         ConsoleConfig at = ConsoleConfig.OF_APPLICATIONS.withListener(settings.console());
-        if (settings.embedded() == null && at.listen() != null) {
+        if (at.listen() == null) {
+            return;
+        }
+        if (logClient.host() instanceof ConsoleHost broker) {
+            consoleUrl = broker.openConsole(settings.console());
+        } else {
             openConsole(config, connection, at, pipeline);
         }
     }
@@ -62,6 +69,7 @@ final class HttpServers implements AutoCloseable {
     private void openConsole(StreamsConfig config, LogClient connection, ConsoleConfig at, PipelineInstance pipeline) {
         try {
             console = ApplicationConsole.start(config, connection, at, pipeline.apps());
+            consoleUrl = console.url();
             pipeline.connectors().unwrap(ConnectorSites.class).showOn(console.site());
         } catch (StartFailure e) {
             // A console that nobody has asked for must not stop an application that logs in with a certificate or
@@ -75,7 +83,7 @@ final class HttpServers implements AutoCloseable {
 
     /** Returns the fields for the line {@code running}, each after a space. */
     String addresses() {
-        return (console == null ? "" : " console=" + console.url()) + (http == null ? "" : " http=" + http);
+        return (consoleUrl == null ? "" : " console=" + consoleUrl) + (http == null ? "" : " http=" + http);
     }
 
     @Override

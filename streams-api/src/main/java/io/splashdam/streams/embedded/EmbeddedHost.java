@@ -12,6 +12,8 @@ import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.serde.RegistryBinding;
 import io.splashdam.streams.engine.serde.RegistryBinding.Role;
 import io.splashdam.streams.http.ConsoleHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
@@ -66,6 +68,16 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
     @Override
     public Site site() {
         return Broker.of(splashdam).site();
+    }
+
+    @Override
+    public @Nullable String openConsole(String listener) {
+        Broker broker = Broker.of(splashdam);
+        try {
+            return broker.console() == null ? broker.openConsole(listener).url() : null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
     }
 
     @Override

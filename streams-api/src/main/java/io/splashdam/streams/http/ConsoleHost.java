@@ -12,6 +12,15 @@ public interface ConsoleHost extends ApplicationHost {
     Site site();
 
     /**
+     * Opens the console until the broker is closed, and returns its URL. Returns null if the broker already has a console.
+     *
+     * @param listener {@code HOST:PORT} or {@code auto}
+     * @throws java.io.UncheckedIOException if the address cannot be bound
+     */
+    @Nullable
+    String openConsole(String listener);
+
+    /**
      * Returns the address on which the console listens, or null if the user has chosen none. The loopback address of
      * {@code console.listener=auto} would lead other machines to themselves.
      */

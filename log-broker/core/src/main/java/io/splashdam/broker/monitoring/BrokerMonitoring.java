@@ -32,7 +32,6 @@ import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.broker.ring.Ring;
 import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.InstantSource;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
@@ -192,8 +191,8 @@ public final class BrokerMonitoring {
     }
 
     /** Opens a further server. It becomes the console if there is none. */
-    public ConsoleFactory.Server serve(InetSocketAddress address) throws IOException {
-        ConsoleFactory.Server server = site.serve(address, config.console(), null);
+    public ConsoleFactory.Server serve(String listener) throws IOException {
+        ConsoleFactory.Server server = ConsolePort.open(site, config.console().withListener(listener), null);
         if (console == null) {
             console = server;
         }
