@@ -72,7 +72,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private static PipelineDefinition definition(PipelineApplication app) {
-        var parts = new PartGraph(app.name(), List.of(app), List.of(), List.of());
+        var parts = new PartGraph(app.name(), List.of(app), List.of());
         return new PipelineDefinition(PipelineSettings.of(Map.of("console", "off"), true), parts);
     }
 

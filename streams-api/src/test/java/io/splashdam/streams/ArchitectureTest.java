@@ -146,7 +146,7 @@ class ArchitectureTest {
             .resideOutsideOfPackages(
                     ROOT + "engine.plan", ROOT + "engine.time", ROOT + "engine.topology", ROOT + "engine.changes")
             .and()
-            .haveNameNotMatching(".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks)")
+            .haveNameNotMatching(".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks|TopologyOutline)")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(Upstream.class, Reachable.class);

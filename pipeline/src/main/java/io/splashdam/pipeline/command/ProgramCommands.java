@@ -2,7 +2,6 @@ package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.command.Runner.Goal;
-import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelinePicture;
 import io.splashdam.shell.CommandFailure;
@@ -111,7 +110,8 @@ public final class ProgramCommands {
 
     private void noteOpenWindows(PipelineDefinition definition, Goal goal) {
         if (goal == Goal.END_KEEPING_WINDOWS
-                && definition.graph().applications().stream().anyMatch(PipelineApplication::canLeaveWindowsOpen)) {
+                && definition.graph().applications().stream()
+                        .anyMatch(each -> each.outline().canLeaveWindowsOpen())) {
             terminal.err()
                     .println("The last windows stay open for the next run; --close-windows closes them permanently.");
         }

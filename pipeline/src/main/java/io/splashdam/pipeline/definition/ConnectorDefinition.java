@@ -3,8 +3,11 @@ package io.splashdam.pipeline.definition;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +21,8 @@ public record ConnectorDefinition(
         List<String> topics,
         @Nullable SourceConnector source,
         @Nullable SinkConnector sink,
-        ConnectSettings settings) {
+        ConnectSettings settings)
+        implements Part {
     /** Throws an {@link IllegalArgumentException} if a source has the settings of a sink. */
     public ConnectorDefinition {
         if (source != null && (settings.keyClass() != null || settings.valueClass() != null)) {
@@ -32,8 +36,24 @@ public record ConnectorDefinition(
         return topics.get(0);
     }
 
-    public boolean isSource() {
-        return source != null;
+    @Override
+    public Kind kind() {
+        return source != null ? Kind.SOURCE : Kind.SINK;
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return isSource() ? Set.of() : new LinkedHashSet<>(topics);
+    }
+
+    @Override
+    public Set<String> outputs() {
+        return isSource() ? Set.of(topic()) : Set.of();
+    }
+
+    @Override
+    public @Nullable String deadLetterTopic() {
+        return settings.deadLetterTopic();
     }
 
     /** Returns the type of the connector with its file, table or host. It contains no credentials. */
@@ -41,18 +61,24 @@ public record ConnectorDefinition(
         return source != null ? source.system() : Objects.requireNonNull(sink).system();
     }
 
-    /** Returns a copy whose source ends when there is no more input. */
-    ConnectorDefinition once() {
+    /** Returns a copy in which a function has replaced the connector of a source. */
+    ConnectorDefinition withSource(UnaryOperator<SourceConnector> change) {
         try {
-            return new ConnectorDefinition(name, topics, source == null ? null : source.once(), sink, settings);
+            return source == null ? this : new ConnectorDefinition(name, topics, change.apply(source), null, settings);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(this + ": " + e.getMessage(), e);
         }
     }
 
-    ConnectorDefinition asTable() {
-        return new ConnectorDefinition(
-                name, topics, Objects.requireNonNull(source).asTable(), sink, settings);
+    // The connector of a user can be mutable, and the name is unique in a pipeline.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ConnectorDefinition connector && name.equals(connector.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return name.hashCode();
     }
 
     /** Returns {@code source.NAME} or {@code sink.NAME}. */

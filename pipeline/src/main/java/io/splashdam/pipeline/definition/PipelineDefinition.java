@@ -4,7 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.pipeline.TopologyOutline;
 import io.splashdam.streams.errors.TopologyException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,17 +39,15 @@ public record PipelineDefinition(PipelineSettings settings, PartGraph graph) {
                     ? new StreamsConfig(resolved("", settings.shared(), objects))
                     : applications.get(0).config();
             if (applications.isEmpty()) {
-                var unused = new AppSettings(shared);
+                TopologyOutline.checkSettings(shared);
             }
-            var parts = new PartGraph(
-                    shared.applicationId(),
-                    applications,
-                    connectors,
-                    List.of(),
-                    PipelineConnectors.plugins(shared.applicationId(), settings.connectors()));
-            JoinedKeys.unquote(parts);
+            List<Part> parts = new ArrayList<>(applications);
+            parts.addAll(connectors);
+            parts.addAll(PipelineConnectors.plugins(shared.applicationId(), settings.connectors()));
+            var graph = new PartGraph(shared.applicationId(), parts, List.of());
+            JoinedKeys.unquote(graph);
             return new PipelineDefinition(
-                    settings, parts.withTableSources().withTopics(TopicKeys.parse(settings.topics(), parts)));
+                    settings, graph.withTableSources().withTopics(TopicKeys.parse(settings.topics(), graph)));
         } catch (IllegalArgumentException | ConfigException e) {
             throw new PipelineException(Reason.INVALID, String.valueOf(e.getMessage()), e);
         }
@@ -69,7 +67,7 @@ public record PipelineDefinition(PipelineSettings settings, PartGraph graph) {
         settings.apps().forEach((name, own) -> {
             Map<String, Object> all = resolved("", settings.shared(), objects);
             boolean isTaken = connectors.stream()
-                    .anyMatch(each -> !each.isSource() && each.name().equals(name));
+                    .anyMatch(each -> each.isSink() && each.name().equals(name));
             String suffix = name + (isTaken ? PipelineApplication.BESIDE_SINK : "");
             all.computeIfPresent("application.id", (key, shared) -> shared + "-" + suffix);
             all.putAll(resolved("app." + name + ".", own, objects));
@@ -100,7 +98,7 @@ public record PipelineDefinition(PipelineSettings settings, PartGraph graph) {
         all.putAll(application.configure(new StreamsConfig(given)).originals());
         StreamsConfig config = new StreamsConfig(all);
         // Invalid settings are reported before anything is opened.
-        var unused = new AppSettings(config);
+        TopologyOutline.checkSettings(config);
         try {
             return new PipelineApplication(name, config, application.topology(config));
         } catch (TopologyException e) {

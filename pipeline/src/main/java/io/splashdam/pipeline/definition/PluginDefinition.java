@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.definition;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param quietMs in a run that ends, a source is stopped when its topics have not grown for this time
  */
 public record PluginDefinition(
-        String pipeline, String name, boolean isSource, List<String> topics, Map<String, String> config, long quietMs) {
+        String pipeline, String name, boolean isSource, List<String> topics, Map<String, String> config, long quietMs)
+        implements Part {
     public static final String CLASS = "connector.class";
     public static final String DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
     private static final String WRITES = "writes";
@@ -108,11 +110,39 @@ public record PluginDefinition(
         return pipeline + "-" + name;
     }
 
-    /** Returns the topics that it writes or reads, including the existing ones that a pattern selects. */
-    public List<String> topicsAmong(Set<String> existing) {
-        return isSource ? topics : topicsOfSink(config, existing);
+    @Override
+    public Kind kind() {
+        return isSource ? Kind.SOURCE : Kind.SINK;
     }
 
+    @Override
+    public String group(String pipelineId) {
+        return groupOfSink(config);
+    }
+
+    @Override
+    public Set<String> inputs() {
+        return isSource ? Set.of() : new LinkedHashSet<>(topics);
+    }
+
+    @Override
+    public boolean matches(String topic) {
+        return !isSource && topicsOfSink(config, Set.of(topic)).contains(topic);
+    }
+
+    @Override
+    public PluginDefinition withMatches(Set<String> existing) {
+        return isSource
+                ? this
+                : new PluginDefinition(pipeline, name, false, topicsOfSink(config, existing), config, quietMs);
+    }
+
+    @Override
+    public Set<String> outputs() {
+        return isSource ? new LinkedHashSet<>(topics) : Set.of();
+    }
+
+    @Override
     public @Nullable String deadLetterTopic() {
         return isSource || config.getOrDefault(DEAD_LETTER_TOPIC, "").isEmpty() ? null : config.get(DEAD_LETTER_TOPIC);
     }

@@ -34,10 +34,10 @@ final class TopicKeys {
      *
      * @throws IllegalArgumentException if a key or value is invalid, or the pipeline does not use its topic
      */
-    static List<TopicDefinition> parse(Map<String, String> keys, PartGraph parts) {
+    static List<TopicDefinition> parse(Map<String, String> keys, PartGraph graph) {
         Map<String, Map<String, String>> byTopic = new TreeMap<>();
         keys.forEach((key, value) -> {
-            String topic = topicOf(key, parts);
+            String topic = topicOf(key, graph);
             byTopic.computeIfAbsent(topic, any -> new TreeMap<>())
                     .put(key.substring(PREFIX.length() + topic.length() + 1), value);
         });
@@ -46,7 +46,7 @@ final class TopicKeys {
         return topics;
     }
 
-    private static String topicOf(String key, PartGraph parts) {
+    private static String topicOf(String key, PartGraph graph) {
         String rest = key.substring(PREFIX.length());
         List<String> beforeSetting = new ArrayList<>();
         List<String> beforeDot = new ArrayList<>();
@@ -60,13 +60,13 @@ final class TopicKeys {
             }
             beforeDot.add(0, rest.substring(0, dot));
         }
-        Set<String> named = parts.namedTopics();
+        Set<String> named = graph.namedTopics();
         // Without a known setting, the name of the topic allows a message about the setting.
         return (beforeSetting.isEmpty() ? beforeDot : beforeSetting)
                 .stream()
                         .filter(named::contains)
                         .findFirst()
-                        .or(() -> beforeSetting.stream().filter(parts::mayUse).findFirst())
+                        .or(() -> beforeSetting.stream().filter(graph::mayUse).findFirst())
                         .orElseThrow(() -> new IllegalArgumentException(key
                                 + ": expected topic.NAME.SETTING with a topic that the pipeline reads or writes: "
                                 + String.join(", ", named)));

@@ -73,13 +73,13 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     /** Supervises an application that has not started. */
     public void add(PipelineApplication app, Supervision supervision) {
         var part = new SupervisedPart.Application(app.toString(), deadLetterTopic(app.deadLetterTopic()), supervision);
-        boolean hasStores = !app.topology().storeNames().isEmpty();
+        boolean hasStores = app.outline().hasStores();
         supervision.setSupervisor((failure, record) -> onFailure(part, failure, record), isService && hasStores);
     }
 
     /** Supervises a connector that has not started. */
     public void add(ConnectorDefinition connector, ConnectRunner runner) {
-        String topic = deadLetterTopic(connector.settings().deadLetterTopic());
+        String topic = deadLetterTopic(connector.deadLetterTopic());
         connectors.put(
                 connector.name(), new SupervisedPart.Connector(connector.toString(), topic, connector.name(), runner));
     }

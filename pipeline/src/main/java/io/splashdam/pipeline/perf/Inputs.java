@@ -5,6 +5,7 @@ import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.ConnectorTypes;
 import io.splashdam.pipeline.definition.PartGraph;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.runtime.LoadPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ final class Inputs {
     /** Generators decide themselves when the next batch is due. */
     private static final Map<String, String> OF_GENERATORS = Map.of("poll.interval.ms", "2");
 
-    private final PartGraph parts;
+    private final PartGraph graph;
     private final LoadRequest request;
     private final List<ConnectorDefinition> sources = new ArrayList<>();
     private final List<Generator> generators = new ArrayList<>();
@@ -38,12 +38,12 @@ final class Inputs {
     }
 
     /** Reads the samples, or throws an {@link IllegalArgumentException} if the request does not fit the pipeline. */
-    Inputs(PartGraph parts, LoadRequest request) {
-        this.parts = parts;
+    Inputs(PartGraph graph, LoadRequest request) {
+        this.graph = graph;
         this.request = request;
         List<Input> inputs = inputs();
         checkNames(inputs.stream().map(Input::name).toList());
-        Set<String> lookups = new LoadPlan(parts, false).lookups();
+        Set<String> lookups = new LoadPlan(graph, false).lookups();
         List<Input> sampled = inputs.stream()
                 .filter(each -> request.samples().containsKey(each.name()))
                 .toList();
@@ -55,24 +55,23 @@ final class Inputs {
     }
 
     private boolean isLookup(Input input, Set<String> lookups) {
-        return lookups.contains(input.topic()) || parts.isOnlyTable(input.topic());
+        return lookups.contains(input.topic()) || graph.isOnlyTable(input.topic());
     }
 
     private List<Input> inputs() {
         List<Input> inputs = new ArrayList<>();
-        parts.connectors().stream()
+        graph.connectors().stream()
                 .filter(ConnectorDefinition::isSource)
                 .forEach(each -> inputs.add(new Input(each.name(), each.topic(), each.source(), each.settings())));
-        unwrittenTopics(parts).forEach(topic -> inputs.add(new Input(topic, topic, null, ConnectSettings.defaults())));
+        unwrittenTopics(graph).forEach(topic -> inputs.add(new Input(topic, topic, null, ConnectSettings.defaults())));
         return inputs;
     }
 
     /** Returns the topics that applications or sinks read, and that only other programs or plugins write. */
-    static Set<String> unwrittenTopics(PartGraph parts) {
-        var withoutPlugins = new PartGraph(parts.id(), parts.applications(), parts.connectors(), List.of());
-        Set<String> topics = new TreeSet<>(withoutPlugins.readers().keySet());
-        topics.removeAll(withoutPlugins.writers().keySet());
-        parts.applications().forEach(app -> topics.removeIf(app.topology()::isRepartition));
+    static Set<String> unwrittenTopics(PartGraph graph) {
+        PartGraph withoutPlugins = graph.only(part -> !(part instanceof PluginDefinition));
+        Set<String> topics = withoutPlugins.topicsRead();
+        topics.removeAll(withoutPlugins.topicsWritten());
         return topics;
     }
 
@@ -125,7 +124,7 @@ final class Inputs {
     private void keep(Input input, boolean isLookup) {
         if (isLookup) {
             SourceConnector reader = reader(input);
-            sources.add(input.with(parts.isOnlyTable(input.topic()) ? reader.asTable() : reader, Map.of()));
+            sources.add(input.with(graph.isOnlyTable(input.topic()) ? reader.asTable() : reader, Map.of()));
             notes.add(input.name() + " is a lookup table, and is read once from " + reader.system() + ".");
         } else {
             notes.add(input.name() + " has no sample, and gets no records.");

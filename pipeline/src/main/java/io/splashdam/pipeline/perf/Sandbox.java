@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.perf;
 
-import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Derives a pipeline that shares nothing with the real one. Its log, state and schemas are in a temporary directory, it has no
@@ -61,19 +60,20 @@ public final class Sandbox {
 
     /** Returns the pipeline that runs in the temporary directory. */
     public PipelineDefinition definition() {
-        List<PipelineApplication> applications = real.graph().applications().stream()
-                .map(each -> new PipelineApplication(each.name(), config(each.config(), directory), each.definition()))
-                .toList();
-        List<ConnectorDefinition> connectors = Stream.concat(inputs.sources().stream(), sinks.definitions().stream())
-                .toList();
-        var parts = new PartGraph(real.id(), applications, connectors, List.of());
-        return new PipelineDefinition(settings(), parts.withTopics(topics(parts)));
+        List<Part> parts = new ArrayList<>(inputs.sources());
+        real.graph()
+                .applications()
+                .forEach(each -> parts.add(
+                        new PipelineApplication(each.name(), config(each.config(), directory), each.definition())));
+        parts.addAll(sinks.definitions());
+        var graph = new PartGraph(real.id(), parts, List.of());
+        return new PipelineDefinition(settings(), graph.withTopics(topics(graph)));
     }
 
     /** Declares the inputs that nothing writes, which the real pipeline expects to exist. */
-    private List<TopicDefinition> topics(PartGraph parts) {
+    private List<TopicDefinition> topics(PartGraph graph) {
         Map<String, TopicDefinition> topics = new TreeMap<>();
-        Inputs.unwrittenTopics(parts).forEach(topic -> topics.put(topic, new TopicDefinition(topic, -1, Map.of())));
+        Inputs.unwrittenTopics(graph).forEach(topic -> topics.put(topic, new TopicDefinition(topic, -1, Map.of())));
         real.graph().topics().forEach(topic -> topics.put(topic.name(), topic));
         return List.copyOf(topics.values());
     }

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
@@ -35,16 +36,18 @@ final class Acceptance {
             acceptInputs(review, feeds);
             return review.differences((part, cause) -> feeds.contains(part));
         }
-        List<Part> sources = review.parts.stream()
+        List<Part> sources = review.graph.parts().stream()
                 .filter(part -> part.source() != null
                         && review.has(
                                 part,
                                 cause -> cause == Cause.CONFLICT || cause == Cause.NEWER_ROWS || cause == Cause.KEPT))
                 .toList();
         acceptInputs(review, sources);
-        review.parts.stream().filter(review::isTargetRemoved).forEach(sink -> acceptRemovedTarget(review, sink));
+        review.graph.parts().stream()
+                .filter(review::isTargetRemoved)
+                .forEach(sink -> acceptRemovedTarget(review, sink));
         review.provenanceLog.write(review.changedEntries());
-        review.provenanceLog.update(review.parts.stream().map(Part::key).toList(), (key, entry) -> {
+        review.provenanceLog.update(review.graph.parts().stream().map(Part::key).toList(), (key, entry) -> {
             Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
             boolean isMirror = sources.stream().anyMatch(source -> source.key().equals(key) && review.isMirror(source));
             return isMirror ? accepted.with(ACCEPTED) : accepted;
@@ -53,8 +56,7 @@ final class Acceptance {
     }
 
     private static void acceptInputs(Review review, List<Part> sources) {
-        try (Stopped stopped =
-                new Stopped(review.request, sources.stream().map(Part::stage).toList())) {
+        try (Stopped stopped = new Stopped(review.request, sources)) {
             stopped.await();
             stopped.fence();
             sources.forEach(source -> acceptInput(review, source));
@@ -78,11 +80,7 @@ final class Acceptance {
                     ? repeating.acceptRepeats(committed)
                     : Objects.requireNonNull(part.source()).accept(committed);
             Request request = review.request;
-            SourceOffsets.accept(
-                    request.cluster().logClient(),
-                    request.pipelineId(),
-                    part.stage().id(),
-                    offsets);
+            SourceOffsets.accept(request.cluster().logClient(), request.pipelineId(), part.id(), offsets);
         } catch (IOException e) {
             throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);
         }

@@ -1,15 +1,14 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.reset.StageKind;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.task.TopicScan;
-import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 /** Finds the applications whose results reach some recipients, and how far they have read. Reads the log, and changes nothing. */
 final class Chain {
     /** In the order of the pipeline. */
-    final List<Part> applications;
+    final List<PipelineApplication> applications;
 
     private final Review review;
     private final List<Recipient> recipients;
@@ -31,51 +30,39 @@ final class Chain {
         this.review = review;
         this.recipients = recipients;
         this.log = review.request.cluster().logClient();
-        List<Part> last = recipients.stream()
-                .flatMap(recipient -> writersOf(recipient.topics()))
-                .toList();
-        Set<Part> all = Reachable.from(last, each -> writersOf(each.stage().reads()));
-        this.applications = review.parts.stream().filter(all::contains).toList();
+        Set<Part> all = recipients.stream()
+                .flatMap(recipient -> recipient.topics().stream())
+                .flatMap(topic -> review.graph.allWritersOf(topic).stream())
+                .filter(Part::isApplication)
+                .flatMap(last -> review.graph.upstream(last).stream())
+                .collect(Collectors.toSet());
+        this.applications =
+                review.graph.applications().stream().filter(all::contains).toList();
     }
 
-    private Stream<Part> writersOf(Set<String> topics) {
-        return review.parts.stream()
-                .filter(part -> part.application() != null && topics.stream().anyMatch(part.stage()::isWriterOf));
-    }
-
-    static Set<String> ids(Collection<Part> applications) {
-        return applications.stream().map(part -> part.stage().id()).collect(Collectors.toSet());
+    static Set<String> ids(Collection<PipelineApplication> applications) {
+        return applications.stream().map(Part::id).collect(Collectors.toSet());
     }
 
     /** Returns the topics that the chain reads, and that only sources and producers write. Global stores have no offsets. */
     Set<String> inputs() {
         Set<String> inputs = new TreeSet<>();
         recipients.forEach(recipient -> inputs.addAll(recipient.topics()));
-        for (Part part : applications) {
-            Set<String> globals =
-                    Objects.requireNonNull(part.stage().application()).globals();
-            part.stage().reads().stream()
-                    .filter(topic -> !globals.contains(topic))
-                    .forEach(inputs::add);
-        }
-        inputs.removeIf(topic -> review.parts.stream()
-                .anyMatch(part -> topic.equals(part.stage().deadLetters())
-                        || (part.application() != null && part.stage().isWriterOf(topic))));
+        applications.forEach(part -> inputs.addAll(part.inputsWithOffsets()));
+        inputs.removeIf(topic -> review.graph.allWritersOf(topic).stream()
+                .anyMatch(part -> part.isApplication() || topic.equals(part.deadLetterTopic())));
         return inputs;
     }
 
     /** Returns the greatest committed offsets of the inputs. Those that have never been read are missing. */
     Map<String, List<Long>> processed() {
         Map<TopicPartition, Long> present = new HashMap<>();
-        applications.forEach(
-                part -> addGreatest(log.latestCommittedOffsets(part.stage().id()), present));
+        applications.forEach(part -> addGreatest(log.latestCommittedOffsets(part.id()), present));
         recipients.forEach(recipient -> addGreatest(recipient.offsets(log), present));
         // A renamed application has no offsets of its own.
         Map<TopicPartition, Long> former = new HashMap<>();
-        review.removed().keySet().stream()
-                .filter(key -> Part.kindOf(key) == StageKind.APPLICATION)
-                .map(key -> Part.groupOf(key, review.request.pipelineId()))
-                .forEach(group -> addGreatest(log.latestCommittedOffsets(group), former));
+        review.removed(Part.Kind.APPLICATION)
+                .forEach(part -> addGreatest(log.latestCommittedOffsets(part.id()), former));
 
         Map<String, List<Long>> processed = new TreeMap<>();
         for (String topic : inputs()) {
@@ -90,7 +77,7 @@ final class Chain {
     /** Returns the event time that records on their way held at the last commits, by topic. No later window had been closed. */
     Map<String, Long> heldMs() {
         Map<String, Long> heldMs = new TreeMap<>();
-        applications.forEach(part -> log.latestCommits(part.stage().id())
+        applications.forEach(part -> log.latestCommits(part.id())
                 .forEach((partition, commit) ->
                         commit.heldMs().ifPresent(timeMs -> heldMs.merge(partition.topic(), timeMs, Math::min))));
         return heldMs;

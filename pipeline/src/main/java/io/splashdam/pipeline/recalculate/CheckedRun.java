@@ -6,6 +6,7 @@ import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
@@ -208,7 +209,7 @@ public final class CheckedRun implements AutoCloseable {
     private boolean isFreshRun(Review review, Optional<Replay> replay) {
         return replay.isPresent()
                 ? isSecondRun && replay.get().coversAllInput()
-                : isSecondRun || review.parts.stream().noneMatch(review::hasProgress);
+                : isSecondRun || review.graph.parts().stream().noneMatch(review::hasProgress);
     }
 
     /** Returns false if a run continues without the recalculation that it needs. */
@@ -232,14 +233,11 @@ public final class CheckedRun implements AutoCloseable {
 
     private void prepare(Review review, boolean isFreshRun) {
         replacements.clear();
-        for (Part sink : review.parts) {
+        for (Part sink : review.graph.parts()) {
             if (review.isReplacing(sink)) {
                 var replacement = new TargetReplacement(provenanceLog(), sink.key(), review.replacementOf(sink));
                 replacements.add(replacement);
-                run.instance()
-                        .connectors()
-                        .unwrap(ConnectorHold.class)
-                        .replace(sink.stage().id(), replacement);
+                run.instance().connectors().unwrap(ConnectorHold.class).replace(sink.id(), replacement);
             }
         }
         var recorder = new LossRecorder(review, run.instance(), isFreshRun);
@@ -250,8 +248,8 @@ public final class CheckedRun implements AutoCloseable {
         recorder.applications()
                 .forEach((part, app) -> app.unwrap(Lifecycle.class)
                         .showDifferences(notable.stream()
-                                .filter(each -> each.part().equals(part.name())
-                                        || each.affected().contains(part.name()))
+                                .filter(each -> each.part().equals(part.toString())
+                                        || each.affected().contains(part.toString()))
                                 .map(Difference::toString)
                                 .toList()));
     }

@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.definition.PartGraph;
-import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.HashMap;
@@ -18,13 +17,13 @@ import java.util.stream.IntStream;
 record ClosedWindows(Map<String, Long> offsets) {
     private static final String KEY = "replay/closed-windows";
 
-    static void record(PartGraph parts, LogClient log) {
-        if (parts.applications().stream().anyMatch(PipelineApplication::canLeaveWindowsOpen)) {
+    static void record(PartGraph graph, LogClient log) {
+        if (graph.applications().stream().anyMatch(each -> each.outline().canLeaveWindowsOpen())) {
             Map<String, Long> offsets = new HashMap<>();
-            parts.applications()
-                    .forEach(each -> log.latestCommittedOffsets(each.config().applicationId())
+            graph.applications()
+                    .forEach(each -> log.latestCommittedOffsets(each.id())
                             .forEach((partition, offset) -> offsets.merge(partition.toString(), offset, Math::max)));
-            new ProvenanceLog(log, parts.id()).put(KEY, new ClosedWindows(offsets));
+            new ProvenanceLog(log, graph.id()).put(KEY, new ClosedWindows(offsets));
         }
     }
 

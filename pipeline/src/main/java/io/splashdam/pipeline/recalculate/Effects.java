@@ -3,14 +3,14 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
-import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.runtime.LimitedRun;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.topology.OperatorKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,8 +58,8 @@ final class Effects {
 
     /** Returns the recipients of some topics, with only these topics. */
     static List<Recipient> recipients(Review review, Set<String> topics, Map<String, Set<String>> shareGroups) {
-        Stream<Recipient> sinks = review.parts.stream()
-                .filter(part -> !Collections.disjoint(part.stage().reads(), topics))
+        Stream<Recipient> sinks = review.graph.parts().stream()
+                .filter(part -> !Collections.disjoint(part.inputs(), topics))
                 .filter(part -> Recipient.isRecipient(part, review))
                 .map(sink -> Recipient.of(sink, review).reading(topics::contains));
         Stream<Recipient> groups =
@@ -81,7 +82,7 @@ final class Effects {
 
     /** Kafka Connect starts after the replay, so all records that a plugin reads again are new input. */
     private boolean hasPluginSource(String topic) {
-        return review.writersOf(topic).anyMatch(part -> part.stage().plugin() != null);
+        return review.graph.writersOf(topic).stream().anyMatch(PluginDefinition.class::isInstance);
     }
 
     /** Returns true if a sink gets no results of the input that had been processed. */
@@ -113,9 +114,12 @@ final class Effects {
                         "its workers would receive the results again; stop them until the recalculation has finished",
                         true)));
         chain.applications.stream()
-                .filter(part -> !Collections.disjoint(part.stage().writes(), replaced) && hasDelay(part))
+                .filter(part -> !Collections.disjoint(part.outputs(), replaced)
+                        && part.outline().hasDelay())
                 .forEach(part -> found.add(new Obstacle(
-                        part.name(), "it would delay the old results once more, and they would be sent again", true)));
+                        part.toString(),
+                        "it would delay the old results once more, and they would be sent again",
+                        true)));
         chain.inputs().stream()
                 .filter(topic -> replaced.contains(topic) && hasPluginSource(topic))
                 .forEach(topic -> recipients.forEach(each -> found.add(new Obstacle(
@@ -127,23 +131,16 @@ final class Effects {
         return found;
     }
 
-    private static boolean hasDelay(Part part) {
-        return application(part).topology().subTopologies().stream()
-                .flatMap(each -> each.nodes().stream())
-                .anyMatch(OperatorKind.DELAY::is);
-    }
-
     /** Describes the records that the selected readers have yet to read before the boundary. */
     private List<Obstacle> unread(Predicate<Part> isApplication, Predicate<Recipient> isRecipient, String cause) {
         Map<String, List<Long>> processed = chain.processed();
         List<Obstacle> found = new ArrayList<>();
         for (Part part : chain.applications) {
             if (isApplication.test(part) && !isReplaying(part)) {
-                Map<TopicPartition, Long> offsets =
-                        log.latestCommittedOffsets(part.stage().id());
+                Map<TopicPartition, Long> offsets = log.latestCommittedOffsets(part.id());
                 Stream<String> topics =
                         offsets.keySet().stream().map(TopicPartition::topic).distinct();
-                addUnread(part.name(), topics, offsets, processed, cause, found);
+                addUnread(part.toString(), topics, offsets, processed, cause, found);
             }
         }
         for (Recipient recipient : recipients) {
@@ -182,7 +179,7 @@ final class Effects {
     }
 
     private boolean isReplaying(Part application) {
-        return application.stage().writes().stream().anyMatch(this::isReplaying);
+        return application.outputs().stream().anyMatch(this::isReplaying);
     }
 
     // ---------------------------------------------------------------- before the reset
@@ -192,8 +189,8 @@ final class Effects {
         if (pending.isPresent() || review.has(cause -> cause == Cause.UNFINISHED)) {
             return List.of();
         }
-        return review.parts.stream()
-                .filter(part -> part.application() != null
+        return review.graph.parts().stream()
+                .filter(part -> part.isApplication()
                         && review.hasProgress(part)
                         && !review.has(part, cause -> cause == Cause.CONFLICT)
                         && hasSameTopics(part))
@@ -201,14 +198,11 @@ final class Effects {
     }
 
     private boolean hasSameTopics(Part part) {
-        Map<TopicPartition, Long> offsets =
-                log.latestCommittedOffsets(part.stage().id());
-        Set<String> globals = Objects.requireNonNull(part.stage().application()).globals();
-        return Stream.concat(part.stage().reads().stream(), application(part).writtenTopics().stream())
+        Map<TopicPartition, Long> offsets = log.latestCommittedOffsets(part.id());
+        return Stream.concat(part.inputs().stream(), part.writtenTopics().stream())
                         .allMatch(topic -> log.partitionCount(topic) > 0)
-                && part.stage().reads().stream()
-                        .allMatch(topic ->
-                                Chain.has(offsets, topic) || globals.contains(topic) || !log.hasRecords(topic));
+                && part.inputsWithOffsets().stream()
+                        .allMatch(topic -> Chain.has(offsets, topic) || !log.hasRecords(topic));
     }
 
     /**
@@ -222,13 +216,11 @@ final class Effects {
         List<Part> sinks = recipients.stream()
                 .filter(each -> each.isOwnSink() && each.topics().stream().noneMatch(this::isReplaying))
                 .map(each -> Objects.requireNonNull(each.sink()))
-                .filter(sink -> sink.stage().reads().stream().allMatch(topic -> log.partitionCount(topic) > 0))
+                .filter(sink -> sink.inputs().stream().allMatch(topic -> log.partitionCount(topic) > 0))
                 .toList();
         try (Stopped stopped = new Stopped(
                 review.request,
-                Stream.concat(chain.applications.stream(), sinks.stream())
-                        .map(Part::stage)
-                        .toList())) {
+                Stream.concat(chain.applications.stream(), sinks.stream()).toList())) {
             // The open transactions of a killed run would hide records.
             stopped.fence();
         }
@@ -256,13 +248,10 @@ final class Effects {
 
     /** The applications outside of the chain are started too, because the plan of an application depends on its readers. */
     private void run(PipelineRun run, List<Part> applications, List<Part> sinks) throws InterruptedException {
-        var started = new PartGraph(
-                review.request.pipelineId(),
-                applications.stream().map(Effects::application).toList(),
-                sinks.stream()
-                        .map(sink -> Objects.requireNonNull(sink.connector()))
-                        .toList(),
-                List.of());
+        Set<String> keys = Stream.concat(applications.stream(), sinks.stream())
+                .map(Part::key)
+                .collect(Collectors.toSet());
+        PartGraph started = review.definition().graph().only(part -> keys.contains(part.key()));
         Map<String, List<Long>> ends = new TreeMap<>(chain.processed());
         chain.inputs().forEach(topic -> ends.putIfAbsent(topic, List.of()));
         try {
@@ -300,9 +289,5 @@ final class Effects {
                 .orElse(boundary)
                 .withEmptied(emptied)
                 .write(review.provenanceLog);
-    }
-
-    private static PipelineApplication application(Part part) {
-        return Objects.requireNonNull(part.application());
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PluginDefinition;
@@ -38,21 +39,30 @@ final class Fingerprints {
     private static final int HASH_BYTES = 12;
 
     private final PipelineDefinition definition;
-    private final Map<String, String> byApplication = new HashMap<>();
+    private final Map<String, String> byPart = new HashMap<>();
 
     Fingerprints(PipelineDefinition definition) {
         this.definition = definition;
     }
 
-    String of(PipelineApplication application) {
-        return byApplication.computeIfAbsent(application.name(), name -> {
-            List<String> versions = definition.settings().recalculation().versionsOf(application);
-            Optional<String> code = CodeFingerprint.of(application.definition());
-            if (code.isEmpty() && versions.stream().allMatch(String::isEmpty)) {
-                return Provenance.UNKNOWN;
+    String of(Part part) {
+        return byPart.computeIfAbsent(part.key(), key -> {
+            if (part instanceof PipelineApplication application) {
+                return ofApplication(application);
             }
-            return hash(code.orElse(""), versions, select(givenSettings(application.config()), OF_APPLICATIONS));
+            return part instanceof PluginDefinition plugin
+                    ? hash(select(plugin.config(), OF_PLUGINS))
+                    : ofConnector((ConnectorDefinition) part);
         });
+    }
+
+    private String ofApplication(PipelineApplication application) {
+        List<String> versions = definition.settings().recalculation().versionsOf(application);
+        Optional<String> code = CodeFingerprint.of(application.definition());
+        if (code.isEmpty() && versions.stream().allMatch(String::isEmpty)) {
+            return Provenance.UNKNOWN;
+        }
+        return hash(code.orElse(""), versions, select(givenSettings(application.config()), OF_APPLICATIONS));
     }
 
     /** Returns the settings that the user has given, with classes in place of their names. */
@@ -64,7 +74,7 @@ final class Fingerprints {
         return given;
     }
 
-    String of(ConnectorDefinition connector) {
+    private static String ofConnector(ConnectorDefinition connector) {
         ConnectSettings settings = connector.settings();
         SourceConnector source = connector.source();
         if (source != null) {
@@ -73,15 +83,11 @@ final class Fingerprints {
         return hash(
                 Objects.requireNonNull(connector.sink()).fingerprint(),
                 new TreeSet<>(connector.topics()),
-                of(settings.keyClass()),
-                of(settings.valueClass()));
+                ofClass(settings.keyClass()),
+                ofClass(settings.valueClass()));
     }
 
-    String of(PluginDefinition plugin) {
-        return hash(select(plugin.config(), OF_PLUGINS));
-    }
-
-    private static String of(@Nullable Class<?> declared) {
+    private static String ofClass(@Nullable Class<?> declared) {
         return declared == null ? "" : CodeFingerprint.of(declared).orElse("");
     }
 
@@ -101,7 +107,7 @@ final class Fingerprints {
             return value.toString();
         }
         Class<?> type = value instanceof Class<?> given ? given : value.getClass();
-        return of(type.isHidden() ? type.getNestHost() : type);
+        return ofClass(type.isHidden() ? type.getNestHost() : type);
     }
 
     private static String hash(Object... values) {

@@ -1,6 +1,8 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.Reason;
@@ -27,7 +29,7 @@ final class LossRecorder {
     private final ProvenanceLog provenanceLog;
     private final PipelineInstance instance;
     private final Map<Part, KafkaStreams> applications = new LinkedHashMap<>();
-    private final List<Part> connectors;
+    private final List<ConnectorDefinition> connectors;
 
     /** The applications whose run is a fresh run. */
     private final Set<Part> fresh;
@@ -42,15 +44,14 @@ final class LossRecorder {
     LossRecorder(Review review, PipelineInstance instance, boolean hasAllInput) {
         this.provenanceLog = new ProvenanceLog(instance.logClient(), review.request.pipelineId());
         this.instance = instance;
-        this.connectors =
-                review.parts.stream().filter(part -> part.connector() != null).toList();
-        this.fresh = review.parts.stream()
-                .filter(part -> hasAllInput && part.application() != null && !review.hasProgress(part))
+        this.connectors = review.graph.connectors();
+        this.fresh = review.graph.parts().stream()
+                .filter(part -> hasAllInput && part.isApplication() && !review.hasProgress(part))
                 .collect(Collectors.toSet());
-        for (Part part : review.parts) {
-            if (part.application() != null) {
-                KafkaStreams app = instance.apps()
-                        .get(review.definition().graph().indexOf(part.stage().id()));
+        for (Part part : review.graph.parts()) {
+            if (part.isApplication()) {
+                KafkaStreams app =
+                        instance.apps().get(review.definition().graph().indexOf(part.id()));
                 applications.put(part, app);
                 app.unwrap(Lifecycle.class).context().metrics().drops().onFirstDrop(first -> onFirstDrop(part, first));
             }
@@ -87,7 +88,7 @@ final class LossRecorder {
         });
         for (ConnectorStatus status : instance.connectors().status()) {
             connectors.stream()
-                    .filter(part -> part.stage().id().equals(status.name()))
+                    .filter(part -> part.id().equals(status.name()))
                     .forEach(part -> recordLosses(part, status));
         }
     }

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.reread.DryReading;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.RowChanges;
@@ -38,7 +39,7 @@ final class MirroredRows {
 
     private boolean changesResults() throws IOException {
         List<SerdeFormat> readers = review.definition().graph().applications().stream()
-                .flatMap(application -> application.valueReadersOf(topic.name()).stream())
+                .flatMap(application -> application.outline().valueReadersOf(topic.name()).stream())
                 .toList();
         RowChanges changes = RowChanges.of(Objects.requireNonNull(source.source()), input, topic, readers);
         if (changes.hasOtherRows() || !review.loadPlan.isOnlyLookedUpByKey(topic.name())) {

@@ -2,9 +2,9 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
-import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.util.ArrayList;
@@ -23,12 +23,12 @@ final class NewSinks {
     /** Sets the offsets, and returns what is not sent. Must be called before the entries of the review are stored. */
     static List<Unsent> position(Review review) {
         List<Unsent> unsent = new ArrayList<>();
-        for (Part part : review.parts) {
-            if (part.kind() == StageKind.SINK) {
+        for (Part part : review.graph.parts()) {
+            if (part.isSink()) {
                 Recipient added = Recipient.of(part, review);
                 Recipient onNewTopics = added.reading(topic -> isNew(added, topic, review));
                 if (!onNewTopics.topics().isEmpty() && Recipient.isRecipient(part, review)) {
-                    unsent.add(new Unsent(part.name(), position(part, onNewTopics, review)));
+                    unsent.add(new Unsent(part.toString(), position(part, onNewTopics, review)));
                 }
             }
         }
@@ -45,7 +45,7 @@ final class NewSinks {
         // A recalculation marks the sinks that are not in the pipeline, and deletes their offsets.
         boolean isUnknown = before.isEmpty() || before.get().has(Cause.STALE);
         if (!review.hasStoredEntries()
-                || (!isUnknown && before.get().fingerprint().equals(sink.fingerprint()))) {
+                || (!isUnknown && before.get().fingerprint().equals(review.fingerprint(sink)))) {
             return false;
         }
         LogClient log = review.request.cluster().logClient();
@@ -54,7 +54,7 @@ final class NewSinks {
         if (Chain.has(offsets, topic) || !log.hasRecords(topic) || (!isUnknown && offsets.isEmpty())) {
             return false;
         }
-        return review.parts.stream().anyMatch(review::hasProgress)
+        return review.graph.parts().stream().anyMatch(review::hasProgress)
                 || !ofPredecessors(sink, review).isEmpty();
     }
 
@@ -78,12 +78,11 @@ final class NewSinks {
     private static Map<TopicPartition, Commit> ofPredecessors(Part sink, Review review) {
         LogClient log = review.request.cluster().logClient();
         Map<TopicPartition, Commit> latest = new HashMap<>();
-        review.removed().keySet().stream()
-                .filter(key -> Part.kindOf(key) == StageKind.SINK
-                        && review.stored(key)
-                                .filter(entry -> entry.writes().equals(sink.writes()))
-                                .isPresent())
-                .map(key -> log.latestCommits(Part.groupOf(key, review.request.pipelineId())))
+        review.removed(Part.Kind.SINK).stream()
+                .filter(part -> review.stored(part.key())
+                        .filter(entry -> entry.writes().equals(Review.results(sink)))
+                        .isPresent())
+                .map(part -> log.latestCommits(part.group(review.request.pipelineId())))
                 .forEach(commits -> commits.forEach((partition, commit) ->
                         latest.merge(partition, commit, (one, other) -> one.offset() >= other.offset() ? one : other)));
         return latest;

@@ -5,17 +5,15 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.ResetReport.Step;
 import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Cluster;
-import io.splashdam.pipeline.reset.Scope;
-import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.changes.Announcements;
-import io.splashdam.streams.engine.changes.TopologySummary;
+import io.splashdam.streams.engine.pipeline.TopologyOutline;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -52,7 +50,7 @@ final class RecalculationPlan {
         this.isCause = isCause;
         this.restarts = new Restarts(
                 review,
-                review.parts.stream()
+                review.graph.parts().stream()
                         .filter(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part)))
                         .toList());
         this.renewed = restarts.renewedTopics();
@@ -79,22 +77,18 @@ final class RecalculationPlan {
         return new RecalculationPlan(
                 review,
                 (part, cause) -> cause != Cause.KEPT,
-                part -> named.contains(part) || (choices.includesAll() && part.application() != null));
+                part -> named.contains(part) || (choices.includesAll() && part.isApplication()));
     }
 
     private static Part sourceNamed(String name, Review review) {
-        List<Part> sources = review.parts.stream()
-                .filter(part -> part.kind() == StageKind.SOURCE)
-                .toList();
+        List<Part> sources = review.graph.parts(Part::isSource);
         return sources.stream()
-                .filter(part -> part.name().equals(name) || part.stage().id().equals(name))
+                .filter(part -> part.toString().equals(name) || part.id().equals(name))
                 .findAny()
                 .orElseThrow(() -> new PipelineException(
                         PipelineException.Reason.NOT_FOUND,
                         "there is no source " + name + "; expected one of "
-                                + sources.stream()
-                                        .map(part -> part.stage().id())
-                                        .toList()));
+                                + sources.stream().map(Part::id).toList()));
     }
 
     private boolean hasCause(Part part) {
@@ -102,9 +96,7 @@ final class RecalculationPlan {
     }
 
     private boolean startsAgainUnnamed(Part part) {
-        return part.kind() != StageKind.SOURCE
-                || review.isMirror(part)
-                || review.entry(part).has(Cause.UNFINISHED);
+        return !part.isSource() || review.isMirror(part) || review.entry(part).has(Cause.UNFINISHED);
     }
 
     // ---------------------------------------------------------------- obstacles
@@ -124,7 +116,7 @@ final class RecalculationPlan {
         for (String topic : renewed) {
             checkExpiredFeed(topic);
             if (isInput(topic)
-                    && review.writersOf(topic).noneMatch(this::emptiesItsTopics)
+                    && review.graph.writersOf(topic).stream().noneMatch(this::emptiesItsTopics)
                     && (!checked.replacesAll(topic) || needsItsOrder(topic))) {
                 rewritten.add(topic);
                 checkExpiredMirror(topic);
@@ -134,7 +126,7 @@ final class RecalculationPlan {
                 }
             }
         }
-        review.parts.stream().filter(part -> part.kind() == StageKind.SOURCE).forEach(this::checkSource);
+        review.graph.parts().stream().filter(Part::isSource).forEach(this::checkSource);
         parts().forEach(this::check);
         checkRemovedSources();
         checkOthers();
@@ -171,14 +163,12 @@ final class RecalculationPlan {
 
     /** Returns true if a topic exists, and only sources write it. */
     private boolean isInput(String topic) {
-        return cluster.logClient().partitionCount(topic) > 0
-                && review.writersOf(topic).findAny().isPresent()
-                && review.writersOf(topic).allMatch(part -> part.kind() == StageKind.SOURCE);
+        return cluster.logClient().partitionCount(topic) > 0 && review.graph.isWrittenOnlyBy(topic, Part::isSource);
     }
 
     private void check(Part part) {
         if (restarts.readsAllAgain(part)) {
-            for (String topic : part.stage().reads()) {
+            for (String topic : part.inputs()) {
                 restarts.missingHistory(part, topic)
                         .ifPresent(
                                 text -> addObstacle("topic." + topic, text + ", so the new results would lack some"));
@@ -190,26 +180,26 @@ final class RecalculationPlan {
                         && cluster.logClient().hasRecords(topic))
                 .forEach(topic ->
                         addObstacle("topic." + topic, "it has records of another writer, which would be lost"));
-        if (part.kind() == StageKind.APPLICATION) {
-            checkApplication(part);
-        } else if (part.kind() == StageKind.SINK) {
+        if (part instanceof PipelineApplication application) {
+            checkApplication(application);
+        } else if (part.isSink()) {
             checkSink(part);
         }
     }
 
     private void checkSource(Part source) {
-        for (String topic : source.stage().writes()) {
+        for (String topic : source.outputs()) {
             if (emptiesItsTopics(source) && cluster.logClient().hasRecords(topic)) {
                 String repeated = effects().hasBoundaryIn(topic) ? "; these results would be sent again" : "";
                 addObstacle(
-                        source.name(),
+                        source.toString(),
                         "all records of topic " + topic
                                 + " would be deleted, and it reads only what its origin still has" + repeated);
             }
             review.wrongPartitions(topic)
                     .filter(text -> !renewed.contains(topic) || rewritten.contains(topic))
                     .ifPresent(text -> obstacles.add(new Obstacle(
-                            source.name(),
+                            source.toString(),
                             text + ", and has to keep its records; declare the present number, and use "
                                     + Remedy.rescale("N") + " for more tasks",
                             false)));
@@ -219,9 +209,9 @@ final class RecalculationPlan {
     /** The results would lose the history in the topic of a source that has been removed, or that writes another topic now. */
     private void checkRemovedSources() {
         for (Part part : parts()) {
-            if (part.application() != null) {
-                cluster.topicsReadBy(part.stage().id()).stream()
-                        .filter(topic -> !part.stage().reads().contains(topic) && review.isAbandoned(topic))
+            if (part.isApplication()) {
+                cluster.topicsReadBy(part.id()).stream()
+                        .filter(topic -> !part.inputs().contains(topic) && review.isAbandoned(topic))
                         .forEach(topic -> addObstacle(
                                 "topic." + topic,
                                 "nothing reads it any longer, so the results would lose its records"));
@@ -229,21 +219,20 @@ final class RecalculationPlan {
         }
     }
 
-    private void checkApplication(Part part) {
-        PipelineApplication application = Objects.requireNonNull(part.application());
+    private void checkApplication(PipelineApplication part) {
         if (!hasRunBefore(part)) {
             return;
         }
-        application.calls().forEach(call -> addObstacle(part.name(), call + " would be called again for all records"));
-        if (application.choosesTopics()) {
-            addObstacle(part.name(), "the topics that it chooses for each record would get the results twice");
+        part.outline()
+                .calls()
+                .forEach(call -> addObstacle(part.toString(), call + " would be called again for all records"));
+        if (part.hasUnknownOutputs()) {
+            addObstacle(part.toString(), "the topics that it chooses for each record would get the results twice");
         }
-        Objects.requireNonNull(part.stage().application()).globals().forEach(this::checkGlobalTable);
-        Scope loops = Scope.ofApplications(review.request.stages().stream()
-                .filter(stage -> stage.application() != null)
-                .toList());
-        part.stage().writes().stream()
-                .filter(loops::mayHaveInput)
+        part.outline().globalInputs().forEach(this::checkGlobalTable);
+
+        part.outputs().stream()
+                .filter(review.graph::isInLoop)
                 .forEach(topic ->
                         addObstacle("topic." + topic, "it is part of a loop, whose first records would be lost"));
     }
@@ -264,9 +253,10 @@ final class RecalculationPlan {
     private void checkSink(Part sink) {
         Replacement target = restarts.target(sink);
         if (target.kind() == Replacement.Kind.IMPOSSIBLE && hasRunBefore(sink)) {
-            obstacles.add(new Obstacle(sink.name(), target.text(), false));
+            obstacles.add(new Obstacle(sink.toString(), target.text(), false));
         } else if (effects().repeats(sink) && hasRunBefore(sink)) {
-            addObstacle(sink.name(), "it would send the results again, because the offsets of their input are unknown");
+            addObstacle(
+                    sink.toString(), "it would send the results again, because the offsets of their input are unknown");
         }
     }
 
@@ -277,18 +267,16 @@ final class RecalculationPlan {
         }
         String id = review.request.pipelineId();
         Set<String> others = new TreeSet<>(cluster.admin().groups().keySet());
-        review.parts.forEach(part -> others.remove(part.group(id)));
-        review.removed().keySet().forEach(key -> others.remove(Part.groupOf(key, id)));
-        List<TopologySummary> writers = Announcements.matching(
-                cluster.logClient(), summary -> summary.topics("outputs").anyMatch(renewed::contains));
+        review.graph.parts().forEach(part -> others.remove(part.group(id)));
+        review.removed().forEach(part -> others.remove(part.group(id)));
+        Map<String, Set<String>> announced =
+                TopologyOutline.announcedOutputs(cluster.logClient(), (writer, topic) -> renewed.contains(topic));
         for (String group : others) {
             cluster.topicsReadByOther(group).stream()
                     .filter(renewed::contains)
                     .forEach(
                             topic -> addObstacle("topic." + topic, "group " + group + " would read its records again"));
-            writers.stream()
-                    .filter(writer -> writer.id().equals(group))
-                    .flatMap(writer -> writer.topics("outputs"))
+            announced.getOrDefault(group, Set.of()).stream()
                     .filter(emptied()::contains)
                     .forEach(topic ->
                             addObstacle("topic." + topic, "the results of application " + group + " would be lost"));
@@ -309,11 +297,10 @@ final class RecalculationPlan {
 
     /** Returns true if a part still has results of its earlier version after the recalculation. */
     boolean keepsOldResults(Part part) {
-        PipelineApplication application = part.application();
-        if (application != null) {
-            return application.choosesTopics() && hasRunBefore(part);
+        if (part.isApplication()) {
+            return part.hasUnknownOutputs() && hasRunBefore(part);
         }
-        return part.kind() == StageKind.SINK
+        return part.isSink()
                 && restarts.target(part).kind() == Replacement.Kind.FOREIGN
                 && hasRunBefore(part)
                 && !Recipient.isRecipient(part, review);
@@ -328,7 +315,7 @@ final class RecalculationPlan {
 
     /** Returns the parts that start again, in the order of the pipeline. */
     List<Part> parts() {
-        return review.parts.stream().filter(restarts::contains).toList();
+        return review.graph.parts().stream().filter(restarts::contains).toList();
     }
 
     Restarts restarts() {
@@ -371,23 +358,23 @@ final class RecalculationPlan {
     }
 
     private Step step(Part part) {
-        String reads = String.join(", ", new TreeSet<>(part.stage().reads()));
-        String writes = String.join(", ", new TreeSet<>(part.stage().writes()));
+        String reads = String.join(", ", new TreeSet<>(part.inputs()));
+        String writes = String.join(", ", new TreeSet<>(part.outputs()));
         return switch (part.kind()) {
             case SOURCE ->
                 new Step(
                         "read again",
-                        part.name(),
+                        part.toString(),
                         review.input(part).isPresent() ? check().describe(part) : "what its origin still has");
             case APPLICATION ->
                 new Step(
                         "recalculate",
-                        part.name(),
+                        part.toString(),
                         "reads " + reads + " with empty state" + (writes.isEmpty() ? "" : ", and replaces " + writes));
             case SINK ->
                 new Step(
                         restarts.replacesTarget(part) ? "replace" : "continue",
-                        part.name(),
+                        part.toString(),
                         effects().skips(part)
                                 ? "gets no results of the input that has been processed"
                                 : restarts.target(part).text());

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
@@ -8,7 +9,6 @@ import io.splashdam.pipeline.provenance.Reason;
 import io.splashdam.pipeline.reread.TopicRewrite;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetOperation;
-import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.task.SinkProgress;
 import io.splashdam.pipeline.task.SourceOffsets;
@@ -35,8 +35,7 @@ final class Recalculator {
 
     /** Waits for the sessions of killed instances, and throws a {@link PipelineException} if a part of the plan is running. */
     static void awaitStopped(RecalculationPlan plan) {
-        try (Stopped stopped = new Stopped(
-                plan.review.request, plan.parts().stream().map(Part::stage).toList())) {
+        try (Stopped stopped = new Stopped(plan.review.request, plan.parts())) {
             stopped.await();
         }
     }
@@ -50,11 +49,9 @@ final class Recalculator {
 
         plan.parts().stream()
                 .filter(plan.restarts()::hasEmptiedTarget)
-                .forEach(sink -> startOver(sink, sink.stage().reads(), request));
-        Set<String> applications = plan.parts().stream()
-                .filter(part -> part.application() != null)
-                .map(part -> part.stage().id())
-                .collect(Collectors.toSet());
+                .forEach(sink -> startOver(sink, sink.inputs(), request));
+        Set<String> applications =
+                plan.parts().stream().filter(Part::isApplication).map(Part::id).collect(Collectors.toSet());
         ResetOperation.ofRecalculation(applications, plan.emptied()).run(request);
         if (!plan.rewritten().isEmpty()) {
             // The sources write their dead letters meanwhile, and the applications need the new beginnings afterwards.
@@ -62,12 +59,11 @@ final class Recalculator {
             ResetOperation.ofRecalculation(applications, Set.of()).run(request);
         }
         for (Part source : plan.parts()) {
-            if (source.source() != null
-                    && !plan.rewritten().containsAll(source.stage().writes())) {
+            if (source.source() != null && !plan.rewritten().containsAll(source.outputs())) {
                 SourceOffsets.restart(
                         request.cluster().logClient(),
                         request.pipelineId(),
-                        source.stage().id(),
+                        source.id(),
                         review.input(source).map(InputReview::offsets).orElse(Map.of()),
                         true);
             }
@@ -80,14 +76,14 @@ final class Recalculator {
     }
 
     private static void startOver(Part sink, Set<String> topics, Request request) {
-        try (Stopped stopped = new Stopped(request, List.of(sink.stage()))) {
+        try (Stopped stopped = new Stopped(request, List.of(sink))) {
             stopped.fence();
         }
         LogClient log = request.cluster().logClient();
         SinkProgress.startOver(
                 log,
                 sink.group(request.pipelineId()),
-                sink.stage().reads().stream()
+                sink.inputs().stream()
                         .filter(topics::contains)
                         .flatMap(topic -> Chain.partitions(log, topic))
                         .toList());
@@ -95,8 +91,7 @@ final class Recalculator {
 
     private static void rewriteInputs(RecalculationPlan plan, TopicRewrite.Pause pause) throws InterruptedException {
 
-        try (Stopped stopped = new Stopped(
-                plan.review.request, plan.parts().stream().map(Part::stage).toList())) {
+        try (Stopped stopped = new Stopped(plan.review.request, plan.parts())) {
             stopped.fence();
         }
         for (String topic : plan.rewritten()) {
@@ -104,24 +99,25 @@ final class Recalculator {
         }
         // The offsets of a sink that continues precede the new beginnings, which would look like a loss.
         plan.parts().stream()
-                .filter(part ->
-                        part.kind() == StageKind.SINK && !plan.restarts().replacesTarget(part))
+                .filter(part -> part.isSink() && !plan.restarts().replacesTarget(part))
                 .filter(sink -> !plan.effects().skips(sink))
                 .forEach(sink -> startOver(sink, plan.rewritten(), plan.review.request));
     }
 
     private static ProvenanceLog.Entries markedAsUnfinished(RecalculationPlan plan) {
         var entries = new ProvenanceLog.Entries(new TreeMap<>(), new TreeMap<>());
-        plan.review.removed().forEach((key, entry) -> {
+        for (RemovedPart part : plan.review.removed()) {
+            Provenance entry = part.entry();
             // Another part may still take the place of this one, and then has to know what it has written.
             Set<String> left = new TreeSet<>(entry.writes());
             left.removeAll(plan.emptied());
-            entries.parts().put(key, Review.retired(entry).withVersion(entry.fingerprint(), left));
-        });
+            entries.parts().put(part.key(), Review.retired(entry).withVersion(entry.fingerprint(), left));
+        }
         for (Part part : plan.parts()) {
             entries.parts().put(part.key(), afterwards(plan, part).with(UNFINISHED));
-            if (part.kind() == StageKind.SINK) {
-                entries.replacing().put(part.key(), plan.restarts().replacesTarget(part) ? part.fingerprint() : "");
+            if (part.isSink()) {
+                entries.replacing()
+                        .put(part.key(), plan.restarts().replacesTarget(part) ? plan.review.fingerprint(part) : "");
             }
         }
         return entries;
@@ -133,7 +129,7 @@ final class Recalculator {
         if (before.has(Cause.UNFINISHED)) {
             return before.without(reason -> reason.cause() != Cause.KEPT);
         }
-        Provenance fresh = Provenance.of(part.fingerprint(), part.writes());
+        Provenance fresh = Provenance.of(plan.review.fingerprint(part), Review.results(part));
         return plan.keepsOldResults(part)
                 ? fresh.with(new Reason(Cause.KEPT, "its target also has results from before a recalculation"))
                 : fresh;

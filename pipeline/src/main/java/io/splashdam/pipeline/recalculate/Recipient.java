@@ -5,7 +5,7 @@ import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
-import io.splashdam.pipeline.reset.StageKind;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.task.OmittedOffsets;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
@@ -30,11 +30,7 @@ record Recipient(
         Set<String> topics,
         @Nullable Part sink) {
     static Recipient of(Part sink, Review review) {
-        return new Recipient(
-                sink.name(),
-                sink.group(review.request.pipelineId()),
-                sink.stage().reads(),
-                sink);
+        return new Recipient(sink.toString(), sink.group(review.request.pipelineId()), sink.inputs(), sink);
     }
 
     static Recipient ofShareGroup(String group, Set<String> topics) {
@@ -45,7 +41,7 @@ record Recipient(
     static boolean isRecipient(Part part, Review review) {
         SinkConnector connector = part.sink();
         if (connector == null) {
-            return part.kind() == StageKind.SINK;
+            return part.isSink();
         }
         try {
             if (connector instanceof KeyedSinkConnector keyed

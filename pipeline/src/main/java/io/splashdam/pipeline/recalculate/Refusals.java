@@ -4,6 +4,7 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.state.remedy.Remedy;
 import java.util.List;
@@ -45,12 +46,7 @@ public final class Refusals {
         List<Difference> blocking = review.differences(cause -> cause.kind() == Difference.Kind.BLOCKED);
         String remedy = review.has(cause -> cause == Cause.UNFINISHED)
                 ? "Finish it with " + Remedy.recalculate(isService)
-                : answers(
-                        review.editedFeeds().stream()
-                                .map(part -> part.stage().id())
-                                .toList(),
-                        List.of(),
-                        isService);
+                : answers(review.editedFeeds().stream().map(Part::id).toList(), List.of(), isService);
         return new PipelineException(
                 PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
     }

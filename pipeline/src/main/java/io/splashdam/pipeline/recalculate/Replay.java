@@ -51,8 +51,7 @@ final class Replay {
         ConnectorHold hold = run.instance().connectors().unwrap(ConnectorHold.class);
         recipients.stream()
                 .filter(Recipient::isOwnSink)
-                .forEach(each ->
-                        hold.delay(Objects.requireNonNull(each.sink()).stage().id(), () -> isPassed));
+                .forEach(each -> hold.delay(Objects.requireNonNull(each.sink()).id(), () -> isPassed));
     }
 
     /** Limits the input of a run if a recalculation has left a boundary. Must be called before the applications start. */

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.OriginComparison;
 import io.splashdam.pipeline.reread.TopicRewrite;
@@ -23,13 +24,13 @@ final class Rereads {
     Rereads(Review review, List<Part> sources) {
         this.review = review;
         for (Part source : sources) {
-            review.input(source).orElseThrow().obstacles().forEach(text -> addObstacle(source.name(), text, true));
+            review.input(source).orElseThrow().obstacles().forEach(text -> addObstacle(source.toString(), text, true));
             try {
                 OriginComparison comparison = review.comparison(source);
                 comparisons.put(source, comparison);
-                comparison.loss().ifPresent(text -> addObstacle(source.name(), text, true));
+                comparison.loss().ifPresent(text -> addObstacle(source.toString(), text, true));
             } catch (IOException e) {
-                addObstacle(source.name(), String.valueOf(e.getMessage()), false);
+                addObstacle(source.toString(), String.valueOf(e.getMessage()), false);
             }
         }
     }
@@ -45,7 +46,7 @@ final class Rereads {
     /** Returns true if a topic has nothing to keep, so that it can be deleted and created again. */
     boolean replacesAll(String topic) {
         InputTopic input = review.topic(topic);
-        return review.writersOf(topic).allMatch(comparisons::containsKey)
+        return review.graph.writersOf(topic).stream().allMatch(comparisons::containsKey)
                 && !input.isBeingRewritten()
                 && OriginComparison.replaceAll(comparisonsOf(topic), input);
     }
@@ -64,10 +65,10 @@ final class Rereads {
     List<Obstacle> obstaclesToOrder(String topic) {
         String effect =
                 ", and would count as new: their results are sent again, and they get the present rows of tables";
-        return review.writersOf(topic)
+        return review.graph.writersOf(topic).stream()
                 .flatMap(source -> Stream.ofNullable(comparisons.get(source))
                         .flatMap(comparison -> comparison.manyChanges().stream())
-                        .map(text -> new Obstacle(source.name(), text + effect, true)))
+                        .map(text -> new Obstacle(source.toString(), text + effect, true)))
                 .toList();
     }
 
@@ -86,7 +87,7 @@ final class Rereads {
     }
 
     private List<OriginComparison> comparisonsOf(String topic) {
-        return review.writersOf(topic)
+        return review.graph.writersOf(topic).stream()
                 .flatMap(source -> Stream.ofNullable(comparisons.get(source)))
                 .toList();
     }

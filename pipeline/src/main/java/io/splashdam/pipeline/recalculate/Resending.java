@@ -3,6 +3,7 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.task.OmittedOffsets;
 import io.splashdam.streams.engine.log.LogClient;
@@ -23,8 +24,8 @@ record Resending(List<Recipient> recipients) {
             return new Resending(List.of());
         }
         Review review = reviews.get();
-        Set<String> topics = review.parts.stream()
-                .flatMap(part -> part.stage().reads().stream())
+        Set<String> topics = review.graph.parts().stream()
+                .flatMap(part -> part.inputs().stream())
                 .collect(Collectors.toSet());
         topics.addAll(review.definition().graph().namedTopics());
         Map<String, Set<String>> shareGroups =
@@ -75,7 +76,7 @@ record Resending(List<Recipient> recipients) {
             }
             return;
         }
-        try (Stopped stopped = new Stopped(review.request, List.of(sink.stage()))) {
+        try (Stopped stopped = new Stopped(review.request, List.of(sink))) {
             stopped.await();
             stopped.fence();
             Map<TopicPartition, Commit> commits = new HashMap<>();

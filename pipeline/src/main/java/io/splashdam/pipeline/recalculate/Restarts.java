@@ -3,10 +3,10 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Cluster;
-import io.splashdam.pipeline.reset.StageApplication;
-import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.util.HashMap;
@@ -55,19 +55,19 @@ final class Restarts {
         if (!restarted.add(part)) {
             return;
         }
-        for (String topic : part.stage().writes()) {
+        for (String topic : part.outputs()) {
             if (review.input(part).isPresent()) {
                 renew(topic);
             } else {
                 empty(topic);
             }
         }
-        part.stage().reads().stream()
+        part.inputs().stream()
                 .filter(topic -> review.canBeWrittenAgain(topic) && lacksRecords(part, topic))
                 .forEach(this::empty);
         if (readsAllAgain(part)) {
-            part.stage().reads().stream()
-                    .flatMap(review::writersOf)
+            part.inputs().stream()
+                    .flatMap(topic -> review.graph.writersOf(topic).stream())
                     .filter(this::differsFromItsTopic)
                     .forEach(this::restart);
         }
@@ -90,11 +90,10 @@ final class Restarts {
         int before;
         do {
             before = renewed.size();
-            review.parts.stream()
-                    .flatMap(part -> Stream.ofNullable(part.stage().deadLetters()))
-                    .filter(letters -> review.parts.stream()
-                            .filter(part -> part.stage().isWriterOf(letters))
-                            .allMatch(this::repeatsRecords))
+            review.graph.parts().stream()
+                    .flatMap(part -> Stream.ofNullable(part.deadLetterTopic()))
+                    .filter(letters ->
+                            review.graph.allWritersOf(letters).stream().allMatch(this::repeatsRecords))
                     .forEach(this::empty);
         } while (renewed.size() > before);
     }
@@ -107,26 +106,24 @@ final class Restarts {
     }
 
     boolean readsEmptiedTopic(Part part) {
-        return part.stage().reads().stream().anyMatch(renewed::contains);
+        return part.inputs().stream().anyMatch(renewed::contains);
     }
 
     /** Lets all writers and readers of a topic start again. */
     private void empty(String topic) {
         renew(topic);
-        review.writersOf(topic).forEach(this::restart);
+        review.graph.writersOf(topic).forEach(this::restart);
     }
 
     private void renew(String topic) {
         if (renewed.add(topic)) {
-            review.parts.stream()
-                    .filter(part -> part.stage().reads().contains(topic))
-                    .forEach(this::restart);
+            review.graph.readersOf(topic).forEach(this::restart);
         }
     }
 
     /** A sink that keeps its target reads only the topics that are emptied. */
     boolean readsAllAgain(Part part) {
-        return part.application() != null || replacesTarget(part) || hasEmptiedTarget(part);
+        return part.isApplication() || replacesTarget(part) || hasEmptiedTarget(part);
     }
 
     Optional<String> missingHistory(Part reader, String topic) {
@@ -134,7 +131,7 @@ final class Restarts {
             return Optional.empty();
         }
         // Only sinks skip the results that a return to a savepoint has withdrawn.
-        if (reader.application() != null && hasWithdrawnRecords(topic)) {
+        if (reader.isApplication() && hasWithdrawnRecords(topic)) {
             return Optional.of("it has records that a return to a savepoint has withdrawn");
         }
         History history = new History(review.topic(topic));
@@ -149,14 +146,13 @@ final class Restarts {
 
     /** The last rows are enough for a join of tables, and for a table that has never changed. */
     private boolean needsUpdates(Part reader, String topic) {
-        StageApplication application = reader.stage().application();
-        if (application != null
-                && (application.globals().contains(topic)
-                        || application.tables().containsAll(reader.stage().reads()))) {
+        if (reader instanceof PipelineApplication application
+                && (application.outline().globalInputs().contains(topic)
+                        || application.inputs().stream().allMatch(application.outline()::readsAsTable))) {
             return false;
         }
-        boolean isUnchanged = review.writersOf(topic).findAny().isPresent()
-                && review.writersOf(topic).allMatch(each -> review.isMirror(each) && !differsFromItsTopic(each));
+        boolean isUnchanged =
+                review.graph.isWrittenOnlyBy(topic, each -> review.isMirror(each) && !differsFromItsTopic(each));
         return !(isUnchanged && review.definition().graph().isOnlyTable(topic));
     }
 
@@ -176,13 +172,11 @@ final class Restarts {
     }
 
     boolean replacesTarget(Part part) {
-        return part.kind() == StageKind.SINK && target(part).kind() == Replacement.Kind.OWN;
+        return part.isSink() && target(part).kind() == Replacement.Kind.OWN;
     }
 
     /** The user may have emptied the target of a sink that cannot replace it, and the sink may still have its offsets. */
     boolean hasEmptiedTarget(Part part) {
-        return part.kind() == StageKind.SINK
-                && target(part).kind() == Replacement.Kind.EMPTY
-                && review.hasProgress(part);
+        return part.isSink() && target(part).kind() == Replacement.Kind.EMPTY && review.hasProgress(part);
     }
 }

@@ -6,8 +6,11 @@ import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.provenance.Cause;
@@ -18,12 +21,11 @@ import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.OriginComparison;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Request;
-import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.runtime.LoadPlan;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.pipeline.task.SourceOffsets.Committed;
+import io.splashdam.pipeline.task.TopicHistory;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.graph.Reachable;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -51,12 +53,19 @@ import org.slf4j.LoggerFactory;
 final class Review {
     private static final Logger log = LoggerFactory.getLogger(Review.class);
 
+    /** Precedes the target of a sink among its {@link #results}. No topic has such a name. */
+    private static final String TARGET = "target: ";
+
     final Request request;
-    final List<Part> parts;
+
+    /** The parts of the request. Its sources can read what they have written earlier. */
+    final PartGraph graph;
+
     final ProvenanceLog provenanceLog;
     final LoadPlan loadPlan;
 
     private final Cluster cluster;
+    private final Map<String, String> fingerprints;
     private final ProvenanceLog.Entries stored;
     private final Map<String, Committed> committed;
 
@@ -73,22 +82,26 @@ final class Review {
     Review(Request request, Fingerprints fingerprints) {
         this.request = request;
         this.cluster = request.cluster();
-        this.parts = Part.of(request, fingerprints);
+        this.graph = request.graph()
+                .withSources((part, source) ->
+                        source.withHistory(new TopicHistory(cluster.logClient(), part.topic(), part.name())));
+        this.fingerprints = request.graph().parts().stream().collect(Collectors.toMap(Part::key, fingerprints::of));
         this.provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
         this.stored = provenanceLog.read();
         this.entries = new TreeMap<>(stored.parts());
         this.loadPlan = new LoadPlan(definition().graph(), false);
         this.committed = SourceOffsets.committed(cluster.logClient(), request.pipelineId(), topicsBySource());
-        parts.forEach(this::reviewInput);
-        parts.forEach(this::compareVersion);
-        parts.forEach(this::noteOnlyCopy);
+        graph.parts().forEach(this::reviewInput);
+        graph.parts().forEach(this::compareVersion);
+        graph.parts().forEach(this::noteOnlyCopy);
         stored.parts().forEach(this::findFormerOutputs);
     }
 
     private Review(Review other) {
         this.request = other.request;
         this.cluster = other.cluster;
-        this.parts = other.parts;
+        this.graph = other.graph;
+        this.fingerprints = other.fingerprints;
         this.provenanceLog = other.provenanceLog;
         this.stored = other.stored;
         this.entries = other.entries;
@@ -100,8 +113,7 @@ final class Review {
     }
 
     private Map<String, String> topicsBySource() {
-        return parts.stream()
-                .flatMap(part -> Stream.ofNullable(part.connector()))
+        return graph.connectors().stream()
                 .filter(ConnectorDefinition::isSource)
                 .collect(Collectors.toMap(ConnectorDefinition::name, ConnectorDefinition::topic));
     }
@@ -109,17 +121,17 @@ final class Review {
     private void compareVersion(Part part) {
         Provenance before = stored.parts().get(part.key());
         if (before == null) {
-            entries.put(part.key(), Provenance.of(part.fingerprint(), part.writes()));
+            entries.put(part.key(), Provenance.of(fingerprint(part), results(part)));
             if (!hasProgress(part)) {
                 findExpiredInput(part);
                 findUnknownWriters(part);
             }
             return;
         }
-        entries.put(part.key(), before.withVersion(part.fingerprint(), part.writes()));
-        boolean hasChanged = !before.fingerprint().equals(part.fingerprint())
+        entries.put(part.key(), before.withVersion(fingerprint(part), results(part)));
+        boolean hasChanged = !before.fingerprint().equals(fingerprint(part))
                 && !before.fingerprint().equals(Provenance.UNKNOWN)
-                && !part.fingerprint().equals(Provenance.UNKNOWN);
+                && !fingerprint(part).equals(Provenance.UNKNOWN);
         if (hasChanged && hasResults(part)) {
             addChange(part);
         } else if (isTargetRemoved(part)) {
@@ -130,7 +142,7 @@ final class Review {
     /** Returns true if an unchanged sink would continue in the middle of its topics, although its target is gone. */
     boolean isTargetRemoved(Part part) {
         Provenance before = stored.parts().get(part.key());
-        boolean isUnchanged = before != null && before.fingerprint().equals(part.fingerprint());
+        boolean isUnchanged = before != null && before.fingerprint().equals(fingerprint(part));
         return part.sink() instanceof ReplacingSinkConnector sink
                 && isUnchanged
                 && !isReplacing(part)
@@ -140,7 +152,7 @@ final class Review {
 
     /** A new part is to get all records of the topics that the pipeline can write again. */
     private void findExpiredInput(Part part) {
-        for (String topic : part.stage().reads()) {
+        for (String topic : part.inputs()) {
             if (canBeWrittenAgain(topic) && new History(topic(topic)).hasExpired()) {
                 add(part, "it has started after records of topic " + topic + " had expired");
             }
@@ -149,17 +161,14 @@ final class Review {
 
     /** The topic of a source that is no mirror has records that nothing can write again. */
     private void noteOnlyCopy(Part part) {
-        if (part.kind() == StageKind.SOURCE) {
-            entries.put(
-                    part.key(),
-                    entry(part)
-                            .withShared(isMirror(part) ? Set.of() : part.stage().writes()));
+        if (part.isSource()) {
+            entries.put(part.key(), entry(part).withShared(isMirror(part) ? Set.of() : part.outputs()));
         }
     }
 
     private void findUnknownWriters(Part part) {
-        for (String topic : part.stage().writes()) {
-            boolean isExplained = writersOf(topic).anyMatch(this::hasProgress)
+        for (String topic : part.outputs()) {
+            boolean isExplained = graph.writersOf(topic).stream().anyMatch(this::hasProgress)
                     || stored.parts().values().stream()
                             .anyMatch(entry -> entry.writes().contains(topic));
             if (!isExplained && cluster.logClient().hasRecords(topic)) {
@@ -172,22 +181,20 @@ final class Review {
     private void findFormerOutputs(String key, Provenance before) {
         Set<String> former = new TreeSet<>(before.writes());
         Optional<Part> present =
-                parts.stream().filter(part -> part.key().equals(key)).findAny();
-        present.ifPresent(part -> former.removeAll(part.writes()));
+                graph.parts().stream().filter(part -> part.key().equals(key)).findAny();
+        present.ifPresent(part -> former.removeAll(results(part)));
         for (String written : former) {
-            if (Part.isTopic(written) && !cluster.logClient().hasRecords(written)) {
+            boolean isTarget = written.startsWith(TARGET);
+            if (!isTarget && !cluster.logClient().hasRecords(written)) {
                 continue;
             }
-            for (Part successor : writersOf(written).toList()) {
-                if (successor.kind() == StageKind.SOURCE) {
-                    // The records of an earlier source are a part of the history.
-                    continue;
-                }
+            String label = isTarget ? written.substring(TARGET.length()) : "topic " + written;
+            // The records of an earlier source are a part of the history.
+            for (Part successor :
+                    graph.parts(part -> !part.isSource() && results(part).contains(written))) {
                 // A recipient continues where its predecessor has stopped.
                 if (!Recipient.isRecipient(successor, this)) {
-                    add(
-                            successor,
-                            key + " no longer writes " + Part.label(written) + ", but its results are still there");
+                    add(successor, key + " no longer writes " + label + ", but its results are still there");
                 }
                 if (before.shared().contains(written)) {
                     entries.put(successor.key(), entry(successor).withShared(written));
@@ -240,13 +247,13 @@ final class Review {
     }
 
     private void addConflicts(Set<String> applicationIds) {
-        parts.stream()
-                .filter(part -> part.application() != null
-                        && applicationIds.contains(part.stage().id()))
+        graph.parts().stream()
+                .filter(part -> part.isApplication() && applicationIds.contains(part.id()))
                 .forEach(part -> addFound(part, Cause.CONFLICT, "its topology does not match its state"));
-        for (TopicDefinition topic : definition().graph().topics()) {
+        for (TopicDefinition topic : graph.topics()) {
             wrongPartitions(topic.name())
-                    .ifPresent(text -> writersOf(topic.name()).forEach(part -> addFound(part, Cause.CONFLICT, text)));
+                    .ifPresent(text ->
+                            graph.writersOf(topic.name()).forEach(part -> addFound(part, Cause.CONFLICT, text)));
         }
     }
 
@@ -257,7 +264,7 @@ final class Review {
     /** Describes an existing topic that is declared with another number of partitions. */
     Optional<String> wrongPartitions(String name) {
         int count = cluster.logClient().partitionCount(name);
-        return definition().graph().topics().stream()
+        return graph.topics().stream()
                 .filter(topic -> topic.name().equals(name) && topic.partitions() > 0)
                 .filter(topic -> count > 0 && count != topic.partitions())
                 .map(topic -> "topic " + name + " has partitions=" + count + " instead of " + topic.partitions())
@@ -265,7 +272,7 @@ final class Review {
     }
 
     private void addChange(Part part) {
-        String text = part.application() != null ? "its code or settings have changed" : "its settings have changed";
+        String text = part.isApplication() ? "its code or settings have changed" : "its settings have changed";
         var change = new Reason(
                 Cause.CHANGED,
                 text,
@@ -290,6 +297,16 @@ final class Review {
         return Objects.requireNonNull(request.definition());
     }
 
+    String fingerprint(Part part) {
+        return Objects.requireNonNull(fingerprints.get(part.key()));
+    }
+
+    /** Returns where a part has its results: in its outputs, or in the target of a sink. */
+    static Set<String> results(Part part) {
+        SinkConnector sink = part.sink();
+        return sink == null ? part.outputs() : Set.of(TARGET + sink.system());
+    }
+
     Provenance entry(Part part) {
         return Objects.requireNonNull(entries.get(part.key()));
     }
@@ -303,11 +320,16 @@ final class Review {
         return !stored.parts().isEmpty();
     }
 
-    /** Returns the entries of the parts that are no longer in the pipeline. */
-    Map<String, Provenance> removed() {
-        Map<String, Provenance> removed = new TreeMap<>(entries);
-        parts.forEach(part -> removed.remove(part.key()));
-        return removed;
+    /** Returns the parts that have an entry, but are no longer in the pipeline. */
+    List<RemovedPart> removed() {
+        return entries.entrySet().stream()
+                .filter(each -> !fingerprints.containsKey(each.getKey()))
+                .map(each -> new RemovedPart(each.getKey(), each.getValue()))
+                .toList();
+    }
+
+    List<RemovedPart> removed(Part.Kind kind) {
+        return removed().stream().filter(part -> part.is(kind)).toList();
     }
 
     List<Reason> reasons(Part part) {
@@ -322,7 +344,7 @@ final class Review {
     }
 
     boolean has(Predicate<Cause> isWanted) {
-        return parts.stream().anyMatch(part -> has(part, isWanted));
+        return graph.parts().stream().anyMatch(part -> has(part, isWanted));
     }
 
     boolean has(Part part, Predicate<Cause> isWanted) {
@@ -334,7 +356,7 @@ final class Review {
     }
 
     List<Difference> differences(BiPredicate<Part, Cause> isWanted) {
-        return parts.stream()
+        return graph.parts().stream()
                 .flatMap(part -> reasons(part).stream()
                         .filter(reason -> isWanted.test(part, reason.cause()))
                         .map(reason -> difference(part, reason)))
@@ -343,7 +365,7 @@ final class Review {
 
     /** Returns the changes that no earlier start has recorded. */
     List<Difference> newChanges() {
-        return parts.stream()
+        return graph.parts().stream()
                 .flatMap(part -> entry(part).reasons().stream()
                         .filter(reason -> !isStored(part, reason))
                         .map(reason -> difference(part, reason)))
@@ -356,14 +378,13 @@ final class Review {
     }
 
     private Difference difference(Part part, Reason reason) {
-        Set<Part> behind = Reachable.from(List.of(part), each -> parts.stream().filter(each::feeds));
-        List<String> affected = parts.stream()
-                .filter(each -> behind.contains(each) && !each.equals(part))
-                .map(Part::name)
+        List<String> affected = graph.downstream(part).stream()
+                .filter(each -> !each.equals(part))
+                .map(Part::toString)
                 .toList();
         boolean hasApplied = !reason.since().isEmpty() && isStored(part, reason);
         String text = reason.text() + (hasApplied ? ", and apply since the start at " + reason.since() : "");
-        return new Difference(part.name(), reason.cause().kind(), text, affected);
+        return new Difference(part.toString(), reason.cause().kind(), text, affected);
     }
 
     /** Returns what a start has to store. A sink that has changed may have another target, which it must not replace. */
@@ -371,7 +392,7 @@ final class Review {
         Map<String, Provenance> changed = new TreeMap<>(entries);
         changed.entrySet()
                 .removeIf(entry -> entry.getValue().equals(stored.parts().get(entry.getKey())));
-        Map<String, String> dropped = parts.stream()
+        Map<String, String> dropped = graph.parts().stream()
                 .filter(part -> stored.replacing().containsKey(part.key()) && !isReplacing(part))
                 .collect(Collectors.toMap(Part::key, part -> ""));
         return new ProvenanceLog.Entries(changed, dropped);
@@ -379,12 +400,12 @@ final class Review {
 
     /** Returns true if a recalculation has left it to this version of a sink to replace its target. */
     boolean isReplacing(Part sink) {
-        return sink.fingerprint().equals(stored.replacing().get(sink.key()));
+        return fingerprint(sink).equals(stored.replacing().get(sink.key()));
     }
 
     /** Returns true if a recalculation has deleted results, and the targets of the sinks do not have the new ones yet. */
     boolean isRecalculating() {
-        return has(cause -> cause == Cause.UNFINISHED) || parts.stream().anyMatch(this::isReplacing);
+        return has(cause -> cause == Cause.UNFINISHED) || graph.parts().stream().anyMatch(this::isReplacing);
     }
 
     /** Returns nothing if the source cannot read its input again. */
@@ -394,13 +415,13 @@ final class Review {
 
     /** Returns true if a topic has the only copy of what a removed source has read, and no part reads it. */
     boolean isAbandoned(String topic) {
-        return removed().values().stream().anyMatch(entry -> entry.shared().contains(topic))
-                && parts.stream().noneMatch(part -> part.stage().reads().contains(topic));
+        return removed().stream().anyMatch(part -> part.entry().shared().contains(topic))
+                && graph.readersOf(topic).isEmpty();
     }
 
     /** Returns the sources that have stopped at an edit, and read their origins again only if the user names them. */
     List<Part> editedFeeds() {
-        return parts.stream()
+        return graph.parts().stream()
                 .filter(part -> !isMirror(part)
                         && input(part).filter(each -> !each.edits().isEmpty()).isPresent())
                 .toList();
@@ -413,12 +434,12 @@ final class Review {
 
     /** Returns the sources whose next rows are normal updates of a table, with the line that says so. */
     Map<String, Difference> updatedLookups() {
-        return parts.stream()
+        return graph.parts().stream()
                 .filter(part -> input(part).isPresent() && !isMirror(part) && hasProgress(part))
                 .filter(part -> loadPlan.hasRows(topicOf(part).name()))
-                .collect(Collectors.toMap(part -> part.stage().id(), part -> {
+                .collect(Collectors.toMap(part -> part.id(), part -> {
                     String text = "its new and changed rows apply from now on; to apply them to all events, use "
-                            + Remedy.reread(part.stage().id());
+                            + Remedy.reread(part.id());
                     return difference(part, new Reason(Cause.CHANGED, text));
                 }));
     }
@@ -431,8 +452,7 @@ final class Review {
 
     /** Returns true if only applications and mirrors write a topic. */
     boolean canBeWrittenAgain(String topic) {
-        return writersOf(topic).findAny().isPresent()
-                && writersOf(topic).allMatch(each -> each.application() != null || isMirror(each));
+        return graph.isWrittenOnlyBy(topic, part -> part.isApplication() || isMirror(part));
     }
 
     /** Reads the origin and the topic of a source that has an {@link #input}. Only the first call takes long. */
@@ -441,7 +461,7 @@ final class Review {
         if (comparison == null) {
             InputTopic topic = topicOf(source);
             comparison = OriginComparison.of(
-                    Objects.requireNonNull(source.connector()),
+                    (ConnectorDefinition) source,
                     input(source).orElseThrow(),
                     topic,
                     definition().graph().isOnlyTable(topic.name()));
@@ -452,7 +472,7 @@ final class Review {
 
     /** Returns the topics of the mirrors that events look up. */
     List<String> mirroredTables() {
-        return parts.stream()
+        return graph.parts().stream()
                 .filter(this::isMirror)
                 .map(part -> topicOf(part).name())
                 .filter(loadPlan::hasRows)
@@ -460,7 +480,7 @@ final class Review {
     }
 
     InputTopic topicOf(Part source) {
-        return topic(Objects.requireNonNull(source.connector()).topic());
+        return topic(((ConnectorDefinition) source).topic());
     }
 
     InputTopic topic(String name) {
@@ -468,11 +488,7 @@ final class Review {
     }
 
     Committed committed(Part source) {
-        return Objects.requireNonNull(committed.get(source.stage().id()));
-    }
-
-    Stream<Part> writersOf(String written) {
-        return parts.stream().filter(part -> part.writes().contains(written));
+        return Objects.requireNonNull(committed.get(source.id()));
     }
 
     /** Returns true if a part has committed any record since it has started from its beginning. */
@@ -481,8 +497,8 @@ final class Review {
             if (part.source() != null) {
                 return !committed(part).offsets().isEmpty();
             }
-            if (part.kind() == StageKind.SOURCE) {
-                return part.stage().writes().stream().anyMatch(cluster.logClient()::hasRecords);
+            if (part.isSource()) {
+                return part.outputs().stream().anyMatch(cluster.logClient()::hasRecords);
             }
             return cluster.logClient().latestCommittedOffsets(part.group(request.pipelineId())).values().stream()
                     .anyMatch(offset -> offset > 0);
@@ -496,16 +512,13 @@ final class Review {
 
     /** Returns what a sink needs to know to replace its target. */
     Replacement.Request replacementOf(Part sink) {
-        ConnectorDefinition connector = Objects.requireNonNull(sink.connector());
-        List<String> formerIds = removed().keySet().stream()
-                .filter(key -> Part.kindOf(key) == StageKind.SINK)
-                .map(key -> Part.groupOf(key, request.pipelineId()))
+        var connector = (ConnectorDefinition) sink;
+        List<String> formerIds = removed(Part.Kind.SINK).stream()
+                .map(part -> part.group(request.pipelineId()))
                 .toList();
         Map<String, FieldType> types = new LinkedHashMap<>();
         for (String topic : connector.topics()) {
-            types.putAll(definition()
-                    .graph()
-                    .writersOf(topic)
+            types.putAll(graph.formatsOf(topic)
                     .valueTypes(connector.settings().valueClass())
                     .columns());
         }

@@ -5,11 +5,8 @@ import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
-import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.provenance.Cause;
-import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Request;
-import io.splashdam.pipeline.reset.ResetStages;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -70,15 +67,7 @@ final class Reviewer implements AutoCloseable {
 
     /** Reads the log and the sources anew. */
     Review newReview() {
-        PartGraph parts = run.definition().graph();
-        var request = new Request(
-                new Cluster(logClient),
-                parts.id(),
-                ResetStages.of(parts, logClient),
-                run.definition(),
-                TIMEOUT,
-                log::info);
-        return new Review(request, fingerprints);
+        return new Review(Request.of(logClient, run.definition(), TIMEOUT, log::info), fingerprints);
     }
 
     /** Also runs the checks of a start, so that nothing is deleted for a version that cannot start. */

@@ -62,7 +62,7 @@ final class RunFindings {
 
     void update(Review review) {
         differences = review.differences(cause -> cause.kind() != Difference.Kind.CHANGED);
-        storedLosses = review.parts.stream()
+        storedLosses = review.graph.parts().stream()
                 .flatMap(part -> review.reasons(part).stream())
                 .map(Reason::loss)
                 .filter(loss -> !loss.isEmpty())

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,7 +17,7 @@ record ServiceOptions(String options, Map<String, String> fingerprints) {
 
     static ServiceOptions of(String options, Review review) {
         return new ServiceOptions(
-                options, review.parts.stream().collect(Collectors.toMap(Part::key, Part::fingerprint)));
+                options, review.graph.parts().stream().collect(Collectors.toMap(Part::key, review::fingerprint)));
     }
 
     boolean isRecorded(ProvenanceLog log) {

@@ -51,9 +51,8 @@ final class TakeOver {
 
     /** Returns the review, in which the sinks that take their targets over have to start again. */
     Review addConflicts(Review review) {
-        review.parts.stream()
-                .filter(part ->
-                        part.sink() != null && taken.containsKey(part.stage().id()))
+        review.graph.parts().stream()
+                .filter(part -> part.sink() != null && taken.containsKey(part.id()))
                 .forEach(part -> review.addConflict(part, "its target has the results of another log"));
         return review;
     }

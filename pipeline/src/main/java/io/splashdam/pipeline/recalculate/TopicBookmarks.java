@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.reread.Bookmarks;
-import io.splashdam.pipeline.reset.StageKind;
 import io.splashdam.pipeline.runtime.RunBoundaries;
 import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogClient;
@@ -25,12 +25,12 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
         Boundary.read(review.provenanceLog)
                 .flatMap(boundary -> boundary.of(topic))
                 .ifPresent(offsets -> all.put(BOUNDARY, offsets));
-        for (String key : applications()) {
-            InputHistory history = InputHistory.read(log(), Part.idOf(key));
+        for (String id : applicationIds()) {
+            InputHistory history = InputHistory.read(log(), id);
             List<Long> processed =
                     Chain.partitions(log(), topic).map(history::processed).toList();
             if (processed.stream().anyMatch(offset -> offset > 0)) {
-                all.put(key, processed);
+                all.put(keyOf(id), processed);
             }
         }
         return all;
@@ -43,19 +43,24 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
                 .filter(any -> moved.containsKey(BOUNDARY))
                 .ifPresent(boundary -> boundary.with(topic, Objects.requireNonNull(moved.get(BOUNDARY)))
                         .write(review.provenanceLog));
-        for (String key : applications()) {
-            List<Long> offsets = moved.get(key);
+        for (String id : applicationIds()) {
+            List<Long> offsets = moved.get(keyOf(id));
             if (offsets != null) {
-                review.request.cluster().setProcessed(Part.idOf(key), topic, offsets);
+                review.request.cluster().setProcessed(id, topic, offsets);
             }
         }
     }
 
-    /** Returns the keys of all applications. One that has been removed, or reads another topic now, may have processed this one. */
-    private List<String> applications() {
-        return Stream.concat(review.parts.stream().map(Part::key), review.removed().keySet().stream())
-                .filter(key -> Part.kindOf(key) == StageKind.APPLICATION)
+    /** Returns the ids of all applications. One that has been removed, or reads another topic now, may have processed this one. */
+    private List<String> applicationIds() {
+        return Stream.concat(
+                        review.graph.applications().stream().map(Part::id),
+                        review.removed(Part.Kind.APPLICATION).stream().map(RemovedPart::id))
                 .toList();
+    }
+
+    private static String keyOf(String applicationId) {
+        return Part.Kind.APPLICATION.keyPrefix() + applicationId;
     }
 
     private LogClient log() {

@@ -1,12 +1,10 @@
 package io.splashdam.pipeline.reset;
 
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -20,11 +18,10 @@ public interface Operation {
 
     /** Runs on the connection of a run that has not started, or that has been closed. */
     default ResetReport onPipeline(PipelineRun run, Duration timeout, Consumer<String> progress) {
-        PartGraph parts = run.definition().graph();
+
         // A consumer waits for its last fetch when it is closed.
         try (LogClient log = run.instance().logClient().withSettings(Map.of("fetch.max.wait.ms", 10))) {
-            return run(new Request(
-                    new Cluster(log), parts.id(), ResetStages.of(parts, log), run.definition(), timeout, progress));
+            return run(Request.of(log, run.definition(), timeout, progress));
         } catch (RuntimeException e) {
             throw PipelineRun.failure(e);
         }
@@ -33,7 +30,6 @@ public interface Operation {
     /** Runs on an application whose topology is unknown. */
     default ResetReport onApplication(
             LogClient log, String id, Path stateDirectory, Duration timeout, Consumer<String> progress) {
-        return run(new Request(
-                new Cluster(log), id, List.of(ResetStage.of(id, stateDirectory, log)), null, timeout, progress));
+        return run(Request.of(log, id, stateDirectory, timeout, progress));
     }
 }

@@ -1,63 +1,106 @@
 package io.splashdam.pipeline.reset;
 
-import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
+import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.definition.UnknownApplication;
 import io.splashdam.pipeline.task.Withdrawal;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.pipeline.TopologyOutline;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds what every {@link Operation} works with.
  *
- * @param pipelineId the id under which the connectors run
+ * @param graph the parts, whose inputs include the existing topics that their patterns select
  * @param definition null for an application of which only the id is known
  * @param timeout how long to wait for the sessions of killed instances to expire
  * @param progress receives the lines that report how far state has been copied
  */
 public record Request(
         Cluster cluster,
-        String pipelineId,
-        List<ResetStage> stages,
+        PartGraph graph,
         @Nullable PipelineDefinition definition,
         Duration timeout,
         Consumer<String> progress) {
-    /** Returns the declared topics of the pipeline. */
-    List<TopicDefinition> declared() {
-        return definition == null ? List.of() : definition.graph().topics();
+    /** Returns a request for a pipeline. */
+    public static Request of(
+            LogClient log, PipelineDefinition definition, Duration timeout, Consumer<String> progress) {
+        Set<String> topics = log.topics();
+        PartGraph graph = definition
+                .graph()
+                .map(part -> part.withMatches(topics.stream()
+                        .filter(topic -> !InternalTopics.hasInternalName(part.id(), topic))
+                        .collect(Collectors.toSet())));
+        return new Request(new Cluster(log), graph, definition, timeout, progress);
     }
 
-    /** Returns the outputs that sinks write as tables, and their key fields. */
-    public Map<String, List<String>> tables() {
-        return definition == null ? Map.of() : ResetStages.tables(definition.graph());
+    /**
+     * Returns a request for an application whose topology is unknown. Its offsets show what it reads.
+     *
+     * @throws PipelineException if the cluster does not know it
+     */
+    static Request of(LogClient log, String id, Path stateDirectory, Duration timeout, Consumer<String> progress) {
+        Cluster cluster = new Cluster(log);
+        Set<String> topics = cluster.topics();
+        Set<String> inputs = new TreeSet<>(cluster.topicsReadBy(id));
+        if (inputs.isEmpty()
+                && !topics.contains(id + InternalTopics.DEFINITIONS)
+                && !topics.contains(ResetMarker.topicOf(id))
+                && !cluster.admin().groups().containsKey(id)) {
+            throw new PipelineException(
+                    Reason.NOT_FOUND, "there is no application " + id + "; `splashdam groups --list` shows the ids");
+        }
+        inputs.removeIf(topic -> InternalTopics.isRepartition(id, topic));
+        var application = new UnknownApplication(id, inputs, Set.of(), stateDirectory);
+        return new Request(cluster, new PartGraph(id, List.of(application), List.of()), null, timeout, progress);
     }
 
-    /** Returns the connector of a sink, or nothing for a plugin of Kafka Connect. */
-    public Optional<SinkConnector> sink(String name) {
-        return Stream.ofNullable(definition)
-                .flatMap(each -> each.graph().connectors().stream())
-                .filter(each -> each.name().equals(name))
-                .flatMap(each -> Stream.ofNullable(each.sink()))
-                .findAny();
+    /** Returns the graph with the outputs that an application with an unknown topology has announced to its readers. */
+    public PartGraph graphWithAnnouncedOutputs() {
+        return graph.map(part -> {
+            if (!(part instanceof UnknownApplication unknown)) {
+                return part;
+            }
+            Set<String> outputs = TopologyOutline.announcedOutputs(
+                            cluster.logClient(), (id, topic) -> id.equals(part.id()))
+                    .getOrDefault(part.id(), Set.of());
+            return new UnknownApplication(part.id(), part.inputs(), outputs, unknown.stateDirectory());
+        });
+    }
+
+    /** Returns the id under which the connectors run. */
+    public String pipelineId() {
+        return graph.id();
+    }
+
+    /** Returns the directory in which an application has a subdirectory with its id. */
+    Path stateDirectory(Part application) {
+        return application instanceof PipelineApplication known
+                ? known.outline().stateDirectory(cluster.logClient())
+                : ((UnknownApplication) application).stateDirectory();
     }
 
     /** Reads what the returns to savepoints have withdrawn. */
     public Withdrawal withdrawal() {
-        return new Withdrawal(cluster.logClient(), pipelineId);
+        return new Withdrawal(cluster.logClient(), pipelineId());
     }
 
     /** Returns the id of the application with this name or id. */
     public String idOf(String name) {
-        if (definition == null) {
-            return name;
-        }
-        PartGraph parts = definition.graph();
-        return parts.applications().get(parts.indexOf(name)).config().applicationId();
+        return definition == null
+                ? name
+                : graph.applications().get(graph.indexOf(name)).id();
     }
 }

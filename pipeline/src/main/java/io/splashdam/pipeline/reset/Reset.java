@@ -5,6 +5,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
@@ -31,7 +32,7 @@ final class Reset {
     private final Cluster cluster;
     private final Request request;
     private final ResetOperation operation;
-    private final List<ResetStage> stages;
+
     private final Journal interrupted = Journal.empty();
     private final Scope scope;
 
@@ -39,13 +40,11 @@ final class Reset {
         this.cluster = request.cluster();
         this.request = request;
         this.operation = operation;
-        this.stages = request.stages();
+
         Set<String> topics = cluster.topics();
         Stream.concat(
                         Stream.of(request.pipelineId()),
-                        stages.stream()
-                                .filter(stage -> stage.application() != null)
-                                .map(ResetStage::id))
+                        request.graph().parts(Part::isApplication).stream().map(Part::id))
                 .distinct()
                 .map(cluster::marker)
                 .forEach(interrupted::addPending);
@@ -69,7 +68,7 @@ final class Reset {
 
     /** Executes a reset, or only plans it. */
     ResetReport run() {
-        try (Stopped stopped = new Stopped(request, scope.reset())) {
+        try (Stopped stopped = new Stopped(request, scope.parts())) {
             Plan plan = operation.isDryRun() ? plan(stopped) : execute(stopped);
             return new ResetReport(List.copyOf(plan.steps()), List.copyOf(plan.notes()), plan.changesAnything());
         }
@@ -88,13 +87,12 @@ final class Reset {
             }
         }
         List<String> ids = operation.applications().stream().map(request::idOf).toList();
-        List<ResetStage> selected = stages.stream()
-                .filter(stage -> stage.application() != null)
-                .filter(stage -> (ids.isEmpty() && !operation.isRecalculation())
-                        || ids.contains(stage.id())
-                        || (interrupted.deleted().containsKey(stage.id()) && !canKeepState(cluster.marker(stage.id()))))
+        List<Part> selected = request.graph().parts(Part::isApplication).stream()
+                .filter(part -> (ids.isEmpty() && !operation.isRecalculation())
+                        || ids.contains(part.id())
+                        || (interrupted.deleted().containsKey(part.id()) && !canKeepState(cluster.marker(part.id()))))
                 .toList();
-        return new Scope(stages, selected, emptied);
+        return Scope.of(request.graph(), selected, emptied);
     }
 
     /** An unfinished rescale or return to a savepoint can still be completed, with the state. */
@@ -141,9 +139,8 @@ final class Reset {
         if (!operation.isRecalculation()) {
             forgetDifferences();
         }
-        scope.reset().stream()
-                .flatMap(stage -> Stream.ofNullable(stage.plugin()))
-                .filter(PluginDefinition::isSource)
+        request.graph().plugins().stream()
+                .filter(plugin -> plugin.isSource() && scope.parts().contains(plugin))
                 .forEach(this::deleteOffsets);
         Set<String> deleted = new TreeSet<>(plan.journal().emptied().keySet());
         plan.journal().deleted().values().forEach(deleted::addAll);
@@ -162,7 +159,7 @@ final class Reset {
     private void forgetDifferences() {
         new ProvenanceLog(cluster.logClient(), request.pipelineId())
                 .update(
-                        scope.reset().stream().map(Object::toString).toList(),
+                        scope.parts().stream().map(Part::key).toList(),
                         (key, entry) -> Provenance.of(Provenance.UNKNOWN, entry.writes()));
     }
 

@@ -4,16 +4,15 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.runtime.TopicRetention;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,7 +35,7 @@ final class ResetPlanner {
     ResetPlanner(Request request, ResetOperation operation, Scope scope, Journal interrupted) {
         this.cluster = request.cluster();
         this.operation = operation;
-        this.owners = new TopicOwners(cluster, scope, interrupted);
+        this.owners = new TopicOwners(cluster, request.graph(), interrupted);
         this.scope = scope;
         this.request = request;
         this.interrupted = interrupted;
@@ -49,33 +48,35 @@ final class ResetPlanner {
         Set<String> deleted = new HashSet<>();
         plan.journal().deleted().values().forEach(deleted::addAll);
         scope.emptied().stream().filter(topic -> !deleted.contains(topic)).forEach(this::empty);
-        for (ResetStage stage : scope.applications()) {
-            StageApplication application = Objects.requireNonNull(stage.application());
-            setOffsets(stage, application);
+        for (Part part : scope.applications()) {
+
+            setOffsets(part);
             step(
                     "delete state",
-                    application.stateDirectory().resolve(stage.id()),
+                    request.stateDirectory(part).resolve(part.id()),
                     "other machines delete theirs at the next start");
             plan.notes()
-                    .add(stage + ": its outputs keep their records unless you add --empty-topic, so their readers get"
+                    .add(part.key()
+                            + ": its outputs keep their records unless you add --empty-topic, so their readers get"
                             + " the results twice; for an application of a pipeline, use `recalculate` instead");
         }
         noteOtherReaders();
         return plan;
     }
 
-    private void deleteInternalTopics(ResetStage stage) {
-        boolean hasTopology = owners.namesOfTopology(stage.id()).isPresent();
-        InternalTopics found = owners.internalTopics(stage);
-        boolean isRescaled = cluster.definitions(stage.id()).keySet().stream().anyMatch(RescaleEntries::addsTasks);
+    private void deleteInternalTopics(Part part) {
+        boolean hasTopology = owners.namesOfTopology(part.id()).isPresent();
+        InternalTopics found = owners.internalTopics(part);
+        boolean isRescaled = cluster.definitions(part.id()).keySet().stream().anyMatch(RescaleEntries::addsTasks);
         if (isRescaled && operation.isRecalculation()) {
-            found.own().remove(stage.id() + InternalTopics.DEFINITIONS);
-            plan.rescaled().add(stage.id());
+            found.own().remove(part.id() + InternalTopics.DEFINITIONS);
+            plan.rescaled().add(part.id());
         } else if (isRescaled) {
-            plan.notes().add(stage + " loses the tasks that a rescale has added; start it once, and rescale it again");
+            plan.notes()
+                    .add(part.key() + " loses the tasks that a rescale has added; start it once, and rescale it again");
         }
         for (String topic : found.doubtful()) {
-            String doubt = "topic " + topic + " may belong to " + stage + " or to something else";
+            String doubt = "topic " + topic + " may belong to " + part.key() + " or to something else";
             if (operation.emptied().contains(topic)) {
                 found.own().add(topic);
             } else if (!operation.kept().contains(topic) && !hasTopology) {
@@ -85,16 +86,16 @@ final class ResetPlanner {
         // The user may know better if only the name says that a topic is internal.
         found.own()
                 .removeIf(topic -> operation.kept().contains(topic)
-                        && !owners.claims(stage.id()).contains(topic));
+                        && !owners.claims(part.id()).contains(topic));
         for (String topic : found.own()) {
             if (operation.kept().contains(topic)) {
                 throw new PipelineException(
                         Reason.INVALID,
-                        "--keep-topic " + topic + ": it has the state of " + stage + "; remove the option");
+                        "--keep-topic " + topic + ": it has the state of " + part.key() + "; remove the option");
             }
-            step("delete topic", topic, "internal topic of " + stage.id());
+            step("delete topic", topic, "internal topic of " + part.id());
         }
-        plan.journal().deleted().put(stage.id(), found.own());
+        plan.journal().deleted().put(part.id(), found.own());
     }
 
     private void empty(String topic) {
@@ -108,39 +109,38 @@ final class ResetPlanner {
             Map<String, String> settings = new TopicRetention(definition.graph()).renewed(topic, wanted.config());
             wanted = new Journal.Topic(wanted.partitions(), wanted.replicationFactor(), settings);
         }
-        for (TopicDefinition declared : request.declared()) {
+        for (TopicDefinition declared : request.graph().topics()) {
             wanted = declared.name().equals(topic) ? wanted.with(declared) : wanted;
         }
         plan.journal().emptied().put(topic, wanted);
         step("empty topic", topic, "created again with its settings and partitions=" + wanted.partitions());
     }
 
-    private void setOffsets(ResetStage stage, StageApplication application) {
+    private void setOffsets(Part part) {
         Map<TopicPartition, Long> next = new HashMap<>();
-        for (String topic : new TreeSet<>(stage.reads())) {
-            if (application.globals().contains(topic)) {
-                continue;
-            }
+        for (String topic : part.inputsWithOffsets()) {
             Journal.Topic emptied = plan.journal().emptied().get(topic);
             if (emptied != null) {
                 IntStream.range(0, emptied.partitions())
                         .forEach(number -> next.put(new TopicPartition(topic, number), 0L));
-                step("set offsets", stage.id(), topic + " from its beginning");
+                step("set offsets", part.id(), topic + " from its beginning");
             } else if (topics.contains(topic)) {
-                next.putAll(start(stage, topic, application.tables().contains(topic)));
+                next.putAll(start(part, topic));
             }
         }
-        plan.offsets().put(stage.id(), next);
+        plan.offsets().put(part.id(), next);
     }
 
-    private Map<TopicPartition, Long> start(ResetStage stage, String topic, boolean isTable) {
+    private Map<TopicPartition, Long> start(Part part, String topic) {
+        boolean isTable =
+                part instanceof PipelineApplication known && known.outline().readsAsTable(topic);
         // The old records of an output that is kept would be counted together with the new ones.
-        boolean isOutput = scope.writtenAgain().contains(topic) && !scope.mayHaveInput(topic);
+        boolean isOutput = scope.isWrittenAgain(topic) && !request.graph().mayHaveInput(topic);
         Start start = isOutput ? Start.END : isTable ? Start.BEGINNING : operation.start();
         Map<TopicPartition, Long> offsets = cluster.offsets(topic, start);
         step(
                 "set offsets",
-                stage.id(),
+                part.id(),
                 topic + " from " + start.text() + (isTable && !isOutput ? ", as a table " : " ") + offsets.values());
         Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
         if (!start.equals(Start.END)
@@ -148,7 +148,7 @@ final class ResetPlanner {
                         .anyMatch(each -> each.getValue() > 0 && each.getValue().equals(offsets.get(each.getKey())))) {
             plan.notes()
                     .add("topic " + topic + " no longer has its records before the offsets " + first.values()
-                            + ", so the new results of " + stage.id() + " lack them");
+                            + ", so the new results of " + part.id() + " lack them");
         }
         if (start.time() != null) {
             boolean readsAll = offsets.equals(first);
@@ -156,7 +156,7 @@ final class ResetPlanner {
             // Both are true for an empty topic.
             if (readsAll != readsNone) {
                 plan.notes()
-                        .add(stage.id() + " reads " + (readsAll ? "all" : "none") + " of the records in topic " + topic
+                        .add(part.id() + " reads " + (readsAll ? "all" : "none") + " of the records in topic " + topic
                                 + ", because " + (readsAll ? "none is" : "all are") + " before " + start.text()
                                 + "; the timestamps in the log count, not those of a timestamp extractor");
             }
@@ -166,11 +166,7 @@ final class ResetPlanner {
 
     private void noteOtherReaders() {
         Set<String> others = new TreeSet<>(plan.journal().emptied().isEmpty() ? Set.of() : groups);
-        for (ResetStage stage : scope.reset()) {
-            others.remove(stage.application() != null ? stage.id() : request.pipelineId() + "-" + stage.id());
-            Optional.ofNullable(stage.plugin())
-                    .ifPresent(plugin -> others.remove(PluginDefinition.groupOfSink(plugin.config())));
-        }
+        scope.parts().forEach(part -> others.remove(part.group(request.pipelineId())));
         for (String group : others) {
             Set<String> read = new TreeSet<>(cluster.topicsReadByOther(group));
             read.retainAll(plan.journal().emptied().keySet());

@@ -1,97 +1,35 @@
 package io.splashdam.pipeline.reset;
 
-import java.util.ArrayDeque;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PartGraph;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Holds the parts of a pipeline that an operation affects: the selected ones, and those that read or write an emptied topic.
- * Pure.
+ * Holds what a reset affects. Pure.
+ *
+ * @param parts the parts that start again, in the order of the pipeline
+ * @param emptied the topics that are deleted and created again
  */
-public final class Scope {
-    private final List<ResetStage> stages;
-    private final Set<ResetStage> reset;
-    private final Set<String> emptied;
-
-    Scope(List<ResetStage> stages, Collection<ResetStage> selected, Set<String> emptied) {
-        this.stages = stages;
-        this.reset = new HashSet<>(selected);
-        this.emptied = new TreeSet<>(emptied);
-        stages.stream()
-                .filter(stage -> Stream.concat(stage.reads().stream(), stage.writes().stream())
-                        .anyMatch(emptied::contains))
-                .forEach(reset::add);
-    }
-
-    /** Returns the scope of all applications, in which no topic is emptied. */
-    public static Scope ofApplications(List<ResetStage> stages) {
+record Scope(List<Part> parts, Set<String> emptied) {
+    /** Returns the scope of the selected parts, and of those that have an emptied topic as an input or an output. */
+    static Scope of(PartGraph graph, Collection<Part> selected, Set<String> emptied) {
         return new Scope(
-                stages,
-                stages.stream().filter(stage -> stage.application() != null).toList(),
-                Set.of());
+                graph.parts(part -> selected.contains(part)
+                        || Stream.concat(part.inputs().stream(), part.outputs().stream())
+                                .anyMatch(emptied::contains)),
+                emptied);
     }
 
-    /** Returns true if a source writes the topic, or if it is part of a loop, which something else has to feed. */
-    public boolean mayHaveInput(String topic) {
-        Set<String> reached = new HashSet<>();
-        Deque<String> open = new ArrayDeque<>(List.of(topic));
-        while (!open.isEmpty()) {
-            readers(open.pop())
-                    .flatMap(stage -> stage.writes().stream())
-                    .filter(reached::add)
-                    .forEach(open::add);
-        }
-        return reached.contains(topic) || writers(topic).anyMatch(stage -> stage.kind() == StageKind.SOURCE);
+    List<Part> applications() {
+        return parts.stream().filter(Part::isApplication).toList();
     }
 
-    /** Returns true if an application or a connector reads or writes the topic. */
-    boolean isUsed(String topic) {
-        return Stream.concat(readers(topic), writers(topic)).findAny().isPresent();
-    }
-
-    private Stream<ResetStage> readers(String topic) {
-        return stages.stream().filter(stage -> stage.reads().contains(topic));
-    }
-
-    private Stream<ResetStage> writers(String topic) {
-        return stages.stream().filter(stage -> stage.isWriterOf(topic));
-    }
-
-    /** Returns the applications and connectors that start again, in the order of the pipeline. */
-    public List<ResetStage> reset() {
-        return stages.stream().filter(reset::contains).toList();
-    }
-
-    public List<ResetStage> all() {
-        return stages;
-    }
-
-    public List<ResetStage> applications() {
-        return reset().stream().filter(stage -> stage.application() != null).toList();
-    }
-
-    public List<ResetStage> unaffected() {
-        return stages.stream().filter(stage -> !reset.contains(stage)).toList();
-    }
-
-    Set<String> emptied() {
-        return emptied;
-    }
-
-    /** Returns the topics that keep their records and receive them again. */
-    public Set<String> writtenAgain() {
-        Set<String> topics = new TreeSet<>();
-        for (ResetStage stage : reset) {
-            topics.addAll(stage.writes());
-            Optional.ofNullable(stage.deadLetters()).ifPresent(topics::add);
-        }
-        topics.removeAll(emptied);
-        return topics;
+    /** Returns true if a topic keeps its records, and receives them again. */
+    boolean isWrittenAgain(String topic) {
+        return !emptied.contains(topic)
+                && parts.stream().anyMatch(part -> part.writtenTopics().contains(topic));
     }
 }

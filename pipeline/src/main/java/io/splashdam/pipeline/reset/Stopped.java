@@ -2,6 +2,7 @@ package io.splashdam.pipeline.reset;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -37,10 +38,10 @@ public final class Stopped implements AutoCloseable {
 
     private final Cluster cluster;
     private final Request request;
-    private final List<ResetStage> selected;
+    private final List<Part> selected;
     private final Map<String, StateDirectory> locked = new HashMap<>();
 
-    public Stopped(Request request, List<ResetStage> selected) {
+    public Stopped(Request request, List<Part> selected) {
         this.cluster = request.cluster();
         this.request = request;
         this.selected = selected;
@@ -49,8 +50,8 @@ public final class Stopped implements AutoCloseable {
     /** Locks the local stores, and waits for the sessions of instances that were killed. */
     public void await() {
         selected.stream()
-                .filter(stage -> stage.application() != null)
-                .forEach(stage -> lock(stage).ifPresent(it -> locked.put(stage.id(), it)));
+                .filter(Part::isApplication)
+                .forEach(part -> lock(part).ifPresent(it -> locked.put(part.id(), it)));
         awaitStopped(request.timeout().toMillis());
     }
 
@@ -59,25 +60,25 @@ public final class Stopped implements AutoCloseable {
         awaitStopped(0);
         List<String> known = Stream.concat(
                         cluster.admin().groups().keySet().stream(),
-                        request.stages().stream()
-                                .filter(stage -> stage.application() != null)
-                                .map(ResetStage::id))
+                        request.graph().parts(Part::isApplication).stream().map(Part::id))
                 .toList();
-        cluster.admin().fence(id -> selected.stream().anyMatch(stage -> isTransactionOf(stage, id, known)));
+        cluster.admin().fence(id -> selected.stream().anyMatch(part -> isTransactionOf(part, id, known)));
     }
 
     /** Runs an action that reads the state, and fails if an application has run meanwhile. */
     public <T> T read(Supplier<T> action) {
         fence();
         Supplier<List<?>> commits = () -> selected.stream()
-                .map(stage -> cluster.logClient().committedOffsets(stage.id()))
+                .map(part -> cluster.logClient().committedOffsets(part.id()))
                 .toList();
         List<?> before = commits.get();
         T result = action.get();
         awaitStopped(0);
         if (!before.equals(commits.get())) {
             throw new PipelineException(
-                    Reason.CONFLICT, "one of " + selected + " has run while its state was read; try again");
+                    Reason.CONFLICT,
+                    "one of " + selected.stream().map(Part::key).toList()
+                            + " has run while its state was read; try again");
         }
         return result;
     }
@@ -106,49 +107,49 @@ public final class Stopped implements AutoCloseable {
     }
 
     /** @param known the ids of all applications and groups */
-    private boolean isTransactionOf(ResetStage stage, String transactionalId, List<String> known) {
-        if (stage.plugin() != null) {
+    private boolean isTransactionOf(Part part, String transactionalId, List<String> known) {
+        if (part instanceof PluginDefinition) {
             // An open transaction of any task would hide the offsets behind it.
-            return transactionalId.startsWith(work(stage) + "-" + request.pipelineId() + "-");
+            return transactionalId.startsWith(work(part) + "-" + request.pipelineId() + "-");
         }
-        return stage.application() == null
-                ? transactionalId.matches(Pattern.quote(work(stage)) + PROCESS)
-                : transactionalId.matches(Pattern.quote(stage.id()) + THREAD)
+        return !part.isApplication()
+                ? transactionalId.matches(Pattern.quote(work(part)) + PROCESS)
+                : transactionalId.matches(Pattern.quote(part.id()) + THREAD)
                         // Thread 0 of the application a-1 and thread 1-0 of a have the same id.
                         && known.stream()
-                                .noneMatch(other -> other.length() > stage.id().length()
-                                        && transactionalId.startsWith(other + "-"));
+                                .noneMatch(other ->
+                                        other.length() > part.id().length() && transactionalId.startsWith(other + "-"));
     }
 
-    /** Returns the name under which a stage takes part in elections. It is the transactional id of a connector. */
-    private String work(ResetStage stage) {
-        if (stage.plugin() != null) {
+    /** Returns the name under which a part takes part in elections. It is the transactional id of a connector. */
+    private String work(Part part) {
+        if (part instanceof PluginDefinition) {
             return PluginDefinition.groupOfWorkers(request.pipelineId());
         }
-        return switch (stage.kind()) {
-            case SOURCE -> request.pipelineId() + "-source-" + stage.id();
-            case APPLICATION -> stage.id();
-            case SINK -> request.pipelineId() + "-" + stage.id() + "-sink";
+        return switch (part.kind()) {
+            case SOURCE -> request.pipelineId() + "-source-" + part.id();
+            case APPLICATION -> part.id();
+            case SINK -> request.pipelineId() + "-" + part.id() + "-sink";
         };
     }
 
-    private static Optional<StateDirectory> lock(ResetStage stage) {
-        Path root = Objects.requireNonNull(stage.application()).stateDirectory();
+    private Optional<StateDirectory> lock(Part part) {
+        Path root = request.stateDirectory(part);
         try {
-            return Files.isDirectory(root.resolve(stage.id()))
-                    ? Optional.of(StateDirectory.open(root, stage.id()))
+            return Files.isDirectory(root.resolve(part.id()))
+                    ? Optional.of(StateDirectory.open(root, part.id()))
                     : Optional.empty();
         } catch (StartFailure e) {
             throw e.kind() == StartFailure.Kind.LOCKED_STATE_DIRECTORY
                     ? new PipelineException(
-                            Reason.CONFLICT, stage + " is running with its state in " + root + "; stop it first")
+                            Reason.CONFLICT, part.key() + " is running with its state in " + root + "; stop it first")
                     : new PipelineException(Reason.FAILED, String.valueOf(e.getMessage()));
         }
     }
 
     private void awaitStopped(long timeoutMs) {
         long deadlineNs = System.nanoTime() + timeoutMs * 1_000_000L;
-        List<ResetStage> running = running();
+        List<String> running = running();
         if (!running.isEmpty() && timeoutMs > 0) {
             log.warn("waiting up to {} ms for {} to stop", timeoutMs, running);
         }
@@ -164,12 +165,14 @@ public final class Stopped implements AutoCloseable {
         }
     }
 
-    public List<ResetStage> running() {
+    /** Returns the keys of the parts that are running. */
+    public List<String> running() {
         Map<String, Boolean> active = cluster.admin().groups();
         return selected.stream()
-                .filter(stage -> active.getOrDefault(work(stage), false)
-                        || active.getOrDefault(work(stage) + "-election", false)
-                        || cluster.admin().hasMembers(LogClient.presenceGroup(work(stage))))
+                .filter(part -> active.getOrDefault(work(part), false)
+                        || active.getOrDefault(work(part) + "-election", false)
+                        || cluster.admin().hasMembers(LogClient.presenceGroup(work(part))))
+                .map(Part::key)
                 .toList();
     }
 }

@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.reset;
 
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.topology.CallStore;
 import java.util.HashMap;
@@ -9,45 +11,45 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** Reads the cluster to find the internal topics of each application. Changes nothing. Used by one thread. */
 public final class TopicOwners {
     private final Cluster cluster;
-    private final Scope scope;
+    private final PartGraph graph;
     private final Journal interrupted;
+    private final Set<String> named;
     private final Set<String> topics;
     private final Set<String> groups;
     private final Map<String, Set<String>> claims = new HashMap<>();
 
     /** @param interrupted the changes of earlier operations that have not finished */
-    public TopicOwners(Cluster cluster, Scope scope, Journal interrupted) {
+    public TopicOwners(Cluster cluster, PartGraph graph, Journal interrupted) {
         this.cluster = cluster;
-        this.scope = scope;
+        this.graph = graph;
+        this.named = graph.namedTopics();
         this.interrupted = interrupted;
         this.topics = cluster.topics();
         this.groups = cluster.admin().groups().keySet();
     }
 
-    public InternalTopics internalTopics(ResetStage stage) {
+    public InternalTopics internalTopics(Part part) {
         Set<String> known = new HashSet<>(groups);
-        scope.all().stream().filter(other -> other.application() != null).forEach(other -> known.add(other.id()));
+        graph.parts(Part::isApplication).forEach(other -> known.add(other.id()));
         topics.stream()
                 .filter(topic -> topic.endsWith(InternalTopics.DEFINITIONS))
                 .forEach(topic -> known.add(topic.substring(0, topic.length() - InternalTopics.DEFINITIONS.length())));
         Set<String> candidates = new TreeSet<>(topics);
         // The topics of the pipeline may have names like those of internal topics.
-        candidates.removeIf(topic -> scope.isUsed(topic) && !claims(stage.id()).contains(topic));
-        boolean hasTopology = namesOfTopology(stage.id()).isPresent();
-        return InternalTopics.of(stage.id(), hasTopology, candidates, known, this::claims);
+        candidates.removeIf(topic -> named.contains(topic) && !claims(part.id()).contains(topic));
+        boolean hasTopology = namesOfTopology(part.id()).isPresent();
+        return InternalTopics.of(part.id(), hasTopology, candidates, known, this::claims);
     }
 
     Optional<Set<String>> namesOfTopology(String id) {
-        return scope.all().stream()
-                .filter(stage -> stage.id().equals(id))
-                .flatMap(stage -> Stream.ofNullable(stage.application()))
-                .flatMap(application -> Stream.ofNullable(application.internalTopics()))
-                .findFirst();
+        return graph.applications().stream()
+                .filter(application -> application.id().equals(id))
+                .findFirst()
+                .map(application -> application.outline().internalTopics());
     }
 
     /** Returns the internal topics that an application has in its topology, its store definitions or its offsets. */
@@ -75,7 +77,7 @@ public final class TopicOwners {
                     .map(topic -> topic.substring(0, topic.lastIndexOf('-')) + ReplayTarget.TOPIC_SUFFIX)
                     .toList());
             cluster.topicsReadBy(id).stream()
-                    .filter(topic -> InternalTopics.isRepartition(id, topic) && !scope.isUsed(topic))
+                    .filter(topic -> InternalTopics.isRepartition(id, topic) && !named.contains(topic))
                     .forEach(own::add);
             return own;
         });

@@ -14,7 +14,6 @@ import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,12 +44,7 @@ record InputReport(PartGraph parts, KeptInput kept, LogClient logClient) {
                 .filter(step -> !step.action().equals("continue"))
                 .map(Step::name)
                 .collect(Collectors.toSet());
-        Set<String> topics = new TreeSet<>();
-        parts.readers().forEach((topic, readers) -> {
-            if (!Collections.disjoint(readers, names)) {
-                topics.add(topic);
-            }
-        });
+        Set<String> topics = parts.only(part -> names.contains(part.toString())).topicsRead();
         parts.applications().stream()
                 .filter(each -> names.contains(each.toString()))
                 .forEach(each -> topics.removeAll(each.writtenTopics()));

@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs some applications of a held pipeline as if their input ended at given offsets (ADR 216). The other parts stay held. Owned
@@ -127,7 +128,8 @@ public final class LimitedRun {
     private void drain(List<ConnectorDefinition> sinks, boolean closesWindows, BooleanSupplier isDoneElsewhere)
             throws InterruptedException {
         apps.forEach(KafkaStreams::resume);
-        var running = new PartGraph(parts.id(), applications, sinks, List.of());
+        var running = new PartGraph(
+                parts.id(), Stream.concat(applications.stream(), sinks.stream()).toList(), List.of());
         try (var end = new PipelineEnd(
                 running, apps, instance.connectors(), instance.limitedLog(), PipelineEnd.ofEndedInput(closesWindows))) {
             while (!isDoneElsewhere.getAsBoolean() && !end.advance()) {

@@ -67,7 +67,7 @@ public final class LoadPlan {
     /** @param interrupted the topics that have only a part of the existing input, as within an open load */
     LoadPlan(PartGraph parts, boolean isEnding, List<String> interrupted) {
         paths = new RecordPaths(parts.applications());
-        timed = parts.readers().keySet().stream()
+        timed = parts.topicsRead().stream()
                 .filter(topic -> paths.readers(topic).anyMatch(Step::hasEventTime))
                 .toList();
         parts.plugins().stream().filter(PluginDefinition::isSource).forEach(each -> ofPlugins.addAll(each.topics()));
@@ -102,14 +102,14 @@ public final class LoadPlan {
                 .forEach(events::add);
         events.removeAll(rows);
         own.stream().filter(topic -> !rows.contains(topic)).forEach(ofEventSources::add);
-        List<String> otherInputs = parts.readers().keySet().stream()
+        List<String> otherInputs = parts.topicsRead().stream()
                 .filter(topic -> !rows.contains(topic) && !isOutput(parts, topic))
                 .toList();
         // An open load of rows ends before they are processed, and may have been begun by the start of another process.
         canReadRowsAlone = rows.containsAll(interrupted)
                 && own.containsAll(otherInputs)
                 && events.stream().filter(this::fillsTable).noneMatch(table -> paths.mayLookUp(rows, table));
-        List<String> joined = parts.readers().keySet().stream()
+        List<String> joined = parts.topicsRead().stream()
                 .filter(topic -> rows.stream().anyMatch(table -> paths.isLookedUp(table, topic)))
                 .toList();
         joined.stream()

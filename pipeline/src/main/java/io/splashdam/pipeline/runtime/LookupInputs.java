@@ -30,7 +30,7 @@ final class LookupInputs {
         this.parts = parts;
         this.paths = plan.paths;
         Set<String> timedTables = new TreeSet<>();
-        for (String topic : parts.readers().keySet()) {
+        for (String topic : parts.topicsRead()) {
             if (!paths.isLookedUp(topic)) {
                 continue;
             }
@@ -46,7 +46,7 @@ final class LookupInputs {
             }
         }
         rows.addAll(ofProducers);
-        parts.readers().keySet().stream()
+        parts.topicsRead().stream()
                 .filter(topic -> !rows.contains(topic) && looksUp(topic, rows))
                 .filter(topic -> hasEventTime(topic) || !isOutput(topic))
                 .forEach(events::add);
@@ -74,7 +74,7 @@ final class LookupInputs {
         if (!isOutput(topic)) {
             return List.of(topic);
         }
-        return parts.readers().keySet().stream()
+        return parts.topicsRead().stream()
                 .filter(input ->
                         !isOutput(input) && paths.passed(input).stream().anyMatch(step -> step.reads(topic)))
                 .sorted()

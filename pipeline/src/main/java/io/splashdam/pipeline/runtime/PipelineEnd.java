@@ -142,8 +142,8 @@ final class PipelineEnd implements AutoCloseable {
 
     /** Returns the end offsets of the topics between the stages. Live input from outside does not delay the end. */
     private EndOffsetCheck ends() {
-        boolean isAny = parts.applications().stream().anyMatch(PipelineApplication::choosesTopics);
-        List<String> between = (isAny ? logClient.topics() : parts.writers().keySet())
+        boolean isAny = parts.applications().stream().anyMatch(PipelineApplication::hasUnknownOutputs);
+        List<String> between = (isAny ? logClient.topics() : parts.topicsWritten())
                 .stream()
                         .filter(topic ->
                                 stages.stream().anyMatch(stage -> stage.reads().test(topic)))

@@ -169,7 +169,7 @@ public final class PipelineInstance implements AutoCloseable {
         } else if (connector.sink() != null) {
             connector
                     .topics()
-                    .forEach(topic -> connectors.unwrap(SinkClasses.class).add(topic, parts.writersOf(topic)));
+                    .forEach(topic -> connectors.unwrap(SinkClasses.class).add(topic, parts.formatsOf(topic)));
             connectors.sink(connector.name(), connector.topics(), connector.sink(), connector.settings());
         }
     }

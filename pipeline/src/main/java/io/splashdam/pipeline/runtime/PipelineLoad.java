@@ -133,7 +133,7 @@ final class PipelineLoad {
         LoadLog loads = new LoadLog(logClient, parts.id());
         loads.refresh();
         boolean hasNewWindows = parts.applications().stream()
-                .filter(PipelineApplication::hasWindows)
+                .filter(each -> each.outline().hasWindows())
                 .anyMatch(app -> logClient.latestCommittedOffsets(app.config().applicationId()).entrySet().stream()
                         .allMatch(each -> isAtBeginning(each.getKey(), each.getValue(), logClient)));
         return sources.stream()

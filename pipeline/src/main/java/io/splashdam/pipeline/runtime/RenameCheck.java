@@ -25,7 +25,7 @@ record RenameCheck(PartGraph parts, LogClient logClient) {
             String id = each.config().applicationId();
             boolean isNew = logClient.latestCommittedOffsets(id).isEmpty();
             String usual = parts.id() + "-" + each.name();
-            Predicate<String> isInput = topic -> each.topology().sourceTopics().contains(topic) || each.matches(topic);
+            Predicate<String> isInput = topic -> each.inputs().contains(topic) || each.matches(topic);
             if (isNew
                     && id.equals(usual + PipelineApplication.BESIDE_SINK)
                     && offsets(usual).anyMatch(at -> isInput.test(at.getKey().topic()))) {
@@ -38,7 +38,7 @@ record RenameCheck(PartGraph parts, LogClient logClient) {
                         + ".application.id=" + id + PipelineApplication.BESIDE_SINK);
             }
             for (String earlier : isNew ? possibleIds(each) : Set.<String>of()) {
-                if (hasRead(earlier, each.topology().sourceTopics())) {
+                if (hasRead(earlier, each.inputs())) {
                     String key = id.equals(parts.id()) ? "application.id" : each + ".application.id";
                     throw new StartFailure(each + " would start from the beginning as " + id + ", but application "
                             + earlier + " has read its input before; continue with " + Remedy.setting(key, earlier)
@@ -54,8 +54,7 @@ record RenameCheck(PartGraph parts, LogClient logClient) {
                 .filter(each -> logClient
                         .latestCommittedOffsets(each.config().applicationId())
                         .isEmpty())
-                .filter(each -> possibleIds(each).stream()
-                        .anyMatch(earlier -> hasRead(earlier, each.topology().sourceTopics())))
+                .filter(each -> possibleIds(each).stream().anyMatch(earlier -> hasRead(earlier, each.inputs())))
                 .map(each -> each.config().applicationId());
     }
 
@@ -64,7 +63,8 @@ record RenameCheck(PartGraph parts, LogClient logClient) {
         // This is the id of an application without a name.
         Set<String> ids = new TreeSet<>(Set.of(parts.id()));
         // A similar name alone proves nothing, because many applications read the same topic.
-        if (application.choosesTopics() || application.writtenTopics().stream().anyMatch(logClient::hasRecords)) {
+        if (application.hasUnknownOutputs()
+                || application.writtenTopics().stream().anyMatch(logClient::hasRecords)) {
             ids.addAll(logClient.groups(
                     group -> group.startsWith(parts.id() + "-") || group.endsWith("-" + application.name())));
         }

@@ -3,15 +3,13 @@ package io.splashdam.pipeline.runtime;
 import io.splashdam.broker.config.NearestKey;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.topology.Copartition;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.Repartition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +28,10 @@ final class TopicPlan {
     private static final Logger log = LoggerFactory.getLogger(TopicPlan.class);
     private static final String CREATE = "create.missing.topics";
 
-    private final PartGraph parts;
+    private final PartGraph graph;
     private final LogClient logClient;
     private final TopicRetention retention;
-    private final Map<String, List<String>> readers;
-    private final Map<String, List<String>> writers;
+
     private final Map<String, TopicDefinition> declared = new TreeMap<>();
 
     /** The numbers of partitions that are known so far. */
@@ -41,13 +39,12 @@ final class TopicPlan {
 
     private final Set<String> missing = new TreeSet<>();
 
-    private TopicPlan(PartGraph parts, LogClient logClient) {
-        this.parts = parts;
+    private TopicPlan(PartGraph graph, LogClient logClient) {
+        this.graph = graph;
         this.logClient = logClient;
-        this.retention = new TopicRetention(parts);
-        this.readers = parts.readers();
-        this.writers = parts.writers();
-        parts.topics().forEach(topic -> declared.put(topic.name(), topic));
+        this.retention = new TopicRetention(graph);
+
+        graph.topics().forEach(topic -> declared.put(topic.name(), topic));
     }
 
     /**
@@ -56,22 +53,22 @@ final class TopicPlan {
      * @throws StartFailure with all topics that are missing and must not be created, or else with all that differ from
      *     their declarations
      */
-    static List<TopicDefinition> missingTopics(PartGraph parts, LogClient logClient) {
-        TopicPlan plan = of(parts, logClient);
+    static List<TopicDefinition> missingTopics(PartGraph graph, LogClient logClient) {
+        TopicPlan plan = of(graph, logClient);
         plan.expectAsDeclared();
         return plan.definitions();
     }
 
     /** Does the same, but does not compare the existing topics with their declarations. */
-    static List<TopicDefinition> creatableTopics(PartGraph parts, LogClient logClient) {
-        return of(parts, logClient).definitions();
+    static List<TopicDefinition> creatableTopics(PartGraph graph, LogClient logClient) {
+        return of(graph, logClient).definitions();
     }
 
-    private static TopicPlan of(PartGraph parts, LogClient logClient) {
-        TextKeys.check(parts);
-        TopicPlan plan = new TopicPlan(parts, logClient);
+    private static TopicPlan of(PartGraph graph, LogClient logClient) {
+        TextKeys.check(graph);
+        TopicPlan plan = new TopicPlan(graph, logClient);
         plan.findMissing();
-        parts.connectors().forEach(plan::declareTopicsOf);
+        graph.connectors().forEach(plan::declareTopicsOf);
         plan.expectCreatable();
         return plan;
     }
@@ -82,7 +79,7 @@ final class TopicPlan {
     }
 
     private void findMissing() {
-        Set<String> all = parts.namedTopics();
+        Set<String> all = graph.namedTopics();
         all.addAll(declared.keySet());
         for (String topic : all) {
             int count = logClient.partitionCount(topic);
@@ -128,16 +125,17 @@ final class TopicPlan {
             if (declared.containsKey(topic) || isCreatedAsInput(topic)) {
                 continue;
             }
-            if (!writers.containsKey(topic)) {
+            List<Part> writers = graph.allWritersOf(topic);
+            if (writers.isEmpty()) {
                 Set<String> known = new HashSet<>(logClient.topics());
-                known.addAll(writers.keySet());
+                known.addAll(graph.topicsWritten());
                 String nearest = NearestKey.find(topic, known, 3);
-                refused.add("Topic " + topic + ", which " + String.join(" and ", readers.getOrDefault(topic, List.of()))
+                refused.add("Topic " + topic + ", which " + names(graph.readersOf(topic))
                         + " reads and nothing in the pipeline writes, does not exist"
                         + (nearest == null ? "" : " (did you mean " + nearest + "?)"));
-            } else if (isForbidden(topic)) {
-                refused.add("Topic " + topic + ", which " + String.join(" and ", writers.get(topic)) + " writes with "
-                        + CREATE + "=false, does not exist");
+            } else if (writers.stream().anyMatch(part -> creates(part, "false"))) {
+                refused.add("Topic " + topic + ", which " + names(writers) + " writes with " + CREATE
+                        + "=false, does not exist");
             }
         }
         if (!refused.isEmpty()) {
@@ -148,24 +146,22 @@ final class TopicPlan {
         }
     }
 
+    private static String names(List<Part> parts) {
+        return parts.stream().map(Part::toString).collect(Collectors.joining(" and "));
+    }
+
     private boolean isCreatedAsInput(String topic) {
-        return parts.applications().stream()
-                        .anyMatch(each -> each.topology().sourceTopics().contains(topic) && creates(each, "true"))
-                || parts.connectors().stream()
-                        .anyMatch(each -> each.isSource() && each.topic().equals(topic));
+        return graph.readersOf(topic).stream().anyMatch(part -> creates(part, "true"))
+                || graph.writersOf(topic).stream().anyMatch(part -> part.source() != null);
     }
 
-    private boolean isForbidden(String topic) {
-        return parts.applications().stream()
-                .anyMatch(each -> each.writtenTopics().contains(topic) && creates(each, "false"));
-    }
-
-    private static boolean creates(PipelineApplication application, String value) {
-        return String.valueOf(application.config().originals().get(CREATE)).equalsIgnoreCase(value);
+    private static boolean creates(Part part, String value) {
+        return part instanceof PipelineApplication application
+                && String.valueOf(application.config().originals().get(CREATE)).equalsIgnoreCase(value);
     }
 
     private void expectAsDeclared() {
-        List<String> differences = parts.topics().stream()
+        List<String> differences = graph.topics().stream()
                 .filter(topic -> !missing.contains(topic.name()))
                 .flatMap(topic -> differences(topic).stream())
                 .toList();
@@ -217,15 +213,9 @@ final class TopicPlan {
     }
 
     private boolean followJoin() {
-        for (PipelineApplication application : parts.applications()) {
-            ProcessorTopology topology = application.topology();
-            for (Copartition join : topology.copartitions()) {
-                int chosen = topology.repartitions().stream()
-                        .filter(each -> join.topics().contains(each.topic()))
-                        .mapToInt(Repartition::partitions)
-                        .max()
-                        .orElse(-1);
-                if (setFirstOpen(join.topics(), Math.max(chosen, widest(join.topics())))) {
+        for (PipelineApplication application : graph.applications()) {
+            for (List<String> join : application.outline().copartitionedTopics()) {
+                if (setFirstOpen(join, Math.max(application.outline().demandedPartitions(join), widest(join)))) {
                     return true;
                 }
             }
@@ -234,9 +224,8 @@ final class TopicPlan {
     }
 
     private boolean followInput() {
-        for (PipelineApplication application : parts.applications()) {
-            if (setFirstOpen(
-                    application.writtenTopics(), widest(application.topology().sourceTopics()))) {
+        for (PipelineApplication application : graph.applications()) {
+            if (setFirstOpen(application.writtenTopics(), widest(application.inputs()))) {
                 return true;
             }
         }
@@ -262,8 +251,8 @@ final class TopicPlan {
     private TopicDefinition definition(String topic) {
         Map<String, String> settings = new HashMap<>();
         int partitions = counts.getOrDefault(topic, -1);
-        for (ConnectorDefinition connector : parts.connectors()) {
-            if (topic.equals(connector.settings().deadLetterTopic())) {
+        for (ConnectorDefinition connector : graph.connectors()) {
+            if (topic.equals(connector.deadLetterTopic())) {
                 settings.putAll(connector.settings().deadLetterTopicConfig());
             }
         }

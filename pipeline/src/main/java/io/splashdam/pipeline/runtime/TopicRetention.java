@@ -7,7 +7,6 @@ import io.splashdam.pipeline.runtime.RecordPaths.Step;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -52,8 +51,7 @@ public final class TopicRetention {
                 .filter(this::matchesPattern)
                 .forEach(inputs::add);
         parts.applications().forEach(each -> inputs.removeAll(each.writtenTopics()));
-        parts.connectors().forEach(each -> inputs.remove(each.settings().deadLetterTopic()));
-        parts.plugins().forEach(each -> inputs.remove(each.deadLetterTopic()));
+        parts.parts().forEach(each -> inputs.remove(each.deadLetterTopic()));
         return new TreeSet<>(inputs);
     }
 
@@ -137,7 +135,7 @@ public final class TopicRetention {
     /** Returns true if a topic has to keep the last row of each key. */
     private boolean isTable(String topic, Map<String, String> declared) {
         return parts.applications().stream()
-                        .anyMatch(each -> each.topology().restoredTopics().contains(topic))
+                        .anyMatch(each -> each.outline().restoredInputs().contains(topic))
                 || (!hasRetention(declared) && paths.readers(topic).anyMatch(Step::fillsTable));
     }
 
@@ -150,7 +148,7 @@ public final class TopicRetention {
         long applications =
                 paths.readers(topic).map(step -> step.app).distinct().count();
         return paths.readers(topic).allMatch(Step::needsOnlyLastRows)
-                && parts.readers().getOrDefault(topic, List.of()).size() <= applications
+                && parts.readersOf(topic).size() <= applications
                 && !matchesPattern(topic);
     }
 

@@ -4,13 +4,12 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.pipeline.reset.Request;
-import io.splashdam.pipeline.reset.ResetStage;
-import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.changes.Rescaling;
@@ -56,8 +55,8 @@ final class Rescale {
 
     /** Executes the rescale, or only plans it. */
     ResetReport run() {
-        List<ResetStage> applications = Scope.ofApplications(request.stages()).applications();
-        List<String> all = applications.stream().map(ResetStage::id).toList();
+        List<Part> applications = request.graph().parts(Part::isApplication);
+        List<String> all = applications.stream().map(Part::id).toList();
         List<String> named =
                 operation.applications().stream().map(request::idOf).distinct().toList();
         List<String> ids = named.isEmpty() ? all : named;

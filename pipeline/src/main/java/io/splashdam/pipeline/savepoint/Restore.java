@@ -7,14 +7,15 @@ import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.connector.RewindableSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PartGraph;
+import io.splashdam.pipeline.definition.UnknownApplication;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.pipeline.reset.Request;
-import io.splashdam.pipeline.reset.ResetStage;
-import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.reset.TopicOwners;
 import io.splashdam.pipeline.task.Withdrawal;
@@ -59,7 +60,8 @@ final class Restore {
     private final Cluster cluster;
     private final Request request;
     private final RollbackOperation operation;
-    private final Scope scope;
+    private final PartGraph graph;
+    private final List<Part> applications;
     private final Copier copier;
     private final Manifest manifest;
     private final Journal journal = Journal.empty();
@@ -80,17 +82,15 @@ final class Restore {
         this.cluster = request.cluster();
         this.request = request;
         this.operation = operation;
-        this.scope = Scope.ofApplications(request.stages().stream()
-                .map(stage -> stage.withAnnouncedOutputs(cluster))
-                .toList());
+        this.graph = request.graphWithAnnouncedOutputs();
+        this.applications = graph.parts(Part::isApplication);
         this.copier = new Copier(cluster, new DirectoryArchive(directory), request.progress());
         copier.progress().accept("verifying " + directory);
         this.manifest = copier.archive().verify();
     }
 
     ResetReport run() {
-        Set<String> ids =
-                scope.applications().stream().map(ResetStage::id).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> ids = applications.stream().map(Part::id).collect(Collectors.toCollection(TreeSet::new));
         if (!ids.equals(manifest.applications().keySet())) {
             throw new PipelineException(
                     Reason.INVALID,
@@ -98,7 +98,7 @@ final class Restore {
                             + manifest.applications().keySet() + ", and not " + ids
                             + "; use the pipeline with which it was written");
         }
-        try (Stopped stopped = new Stopped(request, scope.applications())) {
+        try (Stopped stopped = new Stopped(request, applications)) {
             if (operation.isDryRun()) {
                 plan();
                 stopped.running().forEach(name -> report.note(name + " is running; stop it before the rollback"));
@@ -127,15 +127,12 @@ final class Restore {
                                     + manifest.outputs().keySet());
                 });
         manifest.outputs().forEach(this::planOutput);
-        var owners = new TopicOwners(cluster, scope, journal);
-        scope.applications()
-                .forEach(stage ->
-                        planApplication(stage, owners.internalTopics(stage).own()));
-        scope.unaffected().forEach(this::planConnector);
+        var owners = new TopicOwners(cluster, graph, journal);
+        applications.forEach(
+                part -> planApplication(part, owners.internalTopics(part).own()));
+        graph.parts(part -> !part.isApplication()).forEach(this::planConnector);
         Set<String> others = new TreeSet<>(cluster.admin().groups().keySet());
-        scope.all()
-                .forEach(stage -> others.remove(
-                        stage.application() != null ? stage.id() : request.pipelineId() + "-" + stage.id()));
+        graph.parts().forEach(part -> others.remove(part.group(request.pipelineId())));
         others.stream()
                 .filter(group -> !Collections.disjoint(cluster.topicsReadByOther(group), changed.keySet()))
                 .forEach(group -> report.note(
@@ -164,7 +161,7 @@ final class Restore {
                     "topic " + topic + " is missing or has lost partitions; create it with "
                             + output.ends().size() + " partitions");
         }
-        if (scope.mayHaveInput(topic) && !operation.skipped().contains(topic)) {
+        if (graph.mayHaveInput(topic) && !operation.skipped().contains(topic)) {
             throw new PipelineException(
                     Reason.INVALID,
                     "topic " + topic + " has results since the savepoint, but may also have input; add "
@@ -184,8 +181,7 @@ final class Restore {
                     "the applications skip those since the savepoint; "
                             + output.unread().records() + " unread ones are written again");
         }
-        boolean hasSink =
-                scope.unaffected().stream().anyMatch(sink -> sink.reads().contains(topic));
+        boolean hasSink = graph.readersOf(topic).stream().anyMatch(Part::isSink);
         if (output.content() != null || output.unread() != null || hasSink) {
             report.note("what other producers have written to topic " + topic
                     + " since the savepoint is undone too, unless you add " + Remedy.keepTopic(topic));
@@ -200,21 +196,21 @@ final class Restore {
                 .allMatch(number -> present.get(number).equals(output.returnsIn(number)));
     }
 
-    private void planApplication(ResetStage stage, Set<String> present) {
+    private void planApplication(Part part, Set<String> present) {
         Manifest.Application saved =
-                Objects.requireNonNull(manifest.applications().get(stage.id()));
-        present.remove(stage.id() + InternalTopics.DEFINITIONS);
+                Objects.requireNonNull(manifest.applications().get(part.id()));
+        present.remove(part.id() + InternalTopics.DEFINITIONS);
         present.removeAll(saved.topics().keySet());
-        present.forEach(topic -> report.step("delete topic", topic, "internal topic of " + stage.id()));
+        present.forEach(topic -> report.step("delete topic", topic, "internal topic of " + part.id()));
         saved.topics()
                 .forEach((topic, internal) ->
                         report.step("restore topic", topic, internal.records().records() + " records"));
         present.addAll(saved.topics().keySet());
-        journal.deleted().put(stage.id(), present);
+        journal.deleted().put(part.id(), present);
         // The inputs of other versions of the program may be gone.
-        Predicate<Manifest.Offset> isNeeded = each -> stage.reads().contains(each.topic())
+        Predicate<Manifest.Offset> isNeeded = each -> part.inputs().contains(each.topic())
                 || present.contains(each.topic())
-                || Objects.requireNonNull(stage.application()).internalTopics() == null;
+                || part instanceof UnknownApplication;
         saved.offsets().removeIf(isNeeded.negate().and(each -> !isSameTopic(each.topic())));
         saved.offsets().stream()
                 .filter(isNeeded)
@@ -227,13 +223,13 @@ final class Restore {
                     expectInput(topic);
                     report.step(
                             "set offsets",
-                            stage.id(),
+                            part.id(),
                             topic + " from " + offsets + ", as at " + Instant.ofEpochSecond(manifest.timeMs() / 1000));
                 });
-        report.noteUnsavedStores(stage.id(), saved.definitions(), "a return");
-        if (Objects.requireNonNull(stage.application()).hasUnknownOutputs()) {
+        report.noteUnsavedStores(part.id(), saved.definitions(), "a return");
+        if (part.hasUnknownOutputs()) {
             report.note(
-                    stage
+                    part.key()
                             + " may have further outputs, which keep their records and get the results since the savepoint again");
         }
     }
@@ -263,28 +259,28 @@ final class Restore {
                 .findFirst();
     }
 
-    private void planConnector(ResetStage stage) {
+    private void planConnector(Part part) {
         List<String> topics =
-                changed.keySet().stream().filter(stage.reads()::contains).toList();
+                changed.keySet().stream().filter(part.inputs()::contains).toList();
         if (topics.isEmpty()) {
-            report.step("keep", stage, "it continues at its position");
+            report.step("keep", part.key(), "it continues at its position");
         }
         for (String topic : topics) {
             Manifest.Output output = Objects.requireNonNull(changed.get(topic));
-            SinkConnector sink = request.sink(stage.id()).orElse(null);
+            SinkConnector sink = part.sink();
             if (sink instanceof RewindableSinkConnector) {
                 report.step(
                         "correct files",
-                        stage,
+                        part.key(),
                         "at its next start, it sets aside what it has written of " + topic + " since the savepoint");
             } else if (sink instanceof KeyedSinkConnector keyed && output.keyFields() != null && replacesRows(keyed)) {
-                report.step("write again", stage, topic + " with its corrections");
-                noteKeptRows(stage, topic, output);
+                report.step("write again", part.key(), topic + " with its corrections");
+                noteKeptRows(part, topic, output);
                 continue;
             } else {
-                report.step("write again", stage, topic);
-                uncorrected.add(stage.toString());
-                report.note(stage + KEEPS + "the records of " + topic
+                report.step("write again", part.key(), topic);
+                uncorrected.add(part.key());
+                report.note(part.key() + KEEPS + "the records of " + topic
                         + (isSameTopic(topic)
                                 ? " from the offsets " + output.ends() + " to before " + cluster.ends(topic)
                                 : " since the savepoint")
@@ -292,7 +288,7 @@ final class Restore {
                         + (sink == null ? " when it has caught up" : "; it skips those that it has not written yet"));
             }
             if (!isSameTopic(topic)) {
-                report.note(stage + " cannot write the results before the savepoint again, because topic " + topic
+                report.note(part.key() + " cannot write the results before the savepoint again, because topic " + topic
                         + " has been emptied since; if its target lacks them, use " + Remedy.RECALCULATE);
             }
         }
@@ -307,18 +303,18 @@ final class Restore {
         }
     }
 
-    private void noteKeptRows(ResetStage stage, String topic, Manifest.Output output) {
+    private void noteKeptRows(Part part, String topic, Manifest.Output output) {
         String kept = correct(topic, output, true, true);
         if (!kept.isEmpty()) {
-            uncorrected.add(stage.toString());
-            report.note(stage + KEEPS + "the rows " + kept
+            uncorrected.add(part.key());
+            report.note(part.key() + KEEPS + "the rows " + kept
                     + ". Their earlier records may have expired, or they are not plain JSON;"
                     + " delete those that are new before the next start");
         }
         if (!isSameTopic(topic) || cluster.hasExpired(topic, output.ends())) {
-            uncorrected.add(stage.toString());
-            report.note(
-                    stage + KEEPS + "the rows whose records have been deleted from " + topic + " since the savepoint");
+            uncorrected.add(part.key());
+            report.note(part.key() + KEEPS + "the rows whose records have been deleted from " + topic
+                    + " since the savepoint");
         }
     }
 
@@ -383,9 +379,9 @@ final class Restore {
                 var reason = new io.splashdam.pipeline.provenance.Reason(
                         Cause.STALE,
                         "topic " + topic + " has been emptied since the savepoint to which it has returned");
-                List<String> writers = scope.applications().stream()
-                        .filter(stage -> stage.writes().contains(topic))
-                        .map(Object::toString)
+                List<String> writers = applications.stream()
+                        .filter(part -> part.outputs().contains(topic))
+                        .map(Part::key)
                         .toList();
                 provenanceLog.update(writers, (key, entry) -> entry.with(reason));
             }

@@ -4,14 +4,15 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PartGraph;
+import io.splashdam.pipeline.definition.UnknownApplication;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.pipeline.reset.Request;
-import io.splashdam.pipeline.reset.ResetStage;
-import io.splashdam.pipeline.reset.Scope;
 import io.splashdam.pipeline.reset.Start;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.reset.TopicOwners;
@@ -24,7 +25,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -33,39 +33,39 @@ import org.jspecify.annotations.Nullable;
 /** Copies the state and the offsets of stopped applications to a directory (ADR 159). Changes nothing in the log. */
 final class Savepoint {
     private final Cluster cluster;
-    private final Scope scope;
+    private final PartGraph graph;
+    private final Set<String> outputs;
     private final Copier copier;
     private final Manifest manifest = new Manifest(
             System.currentTimeMillis(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
     private final Report report = new Report();
 
-    private Savepoint(Copier copier, Scope scope) {
+    private Savepoint(Copier copier, PartGraph graph) {
         this.cluster = copier.cluster();
-        this.scope = scope;
+        this.graph = graph;
+        this.outputs = graph.only(Part::isApplication).topicsWritten();
         this.copier = copier;
     }
 
     /** Writes a savepoint of all applications. */
     static ResetReport write(Request request, Path directory) {
         Cluster cluster = request.cluster();
-        Scope scope = Scope.ofApplications(request.stages().stream()
-                .map(stage -> stage.withAnnouncedOutputs(cluster))
-                .toList());
-        if (scope.applications().stream()
-                .allMatch(stage -> cluster.topicsReadBy(stage.id()).isEmpty())) {
+        PartGraph graph = request.graphWithAnnouncedOutputs();
+        if (graph.parts(Part::isApplication).stream()
+                .allMatch(part -> cluster.topicsReadBy(part.id()).isEmpty())) {
             throw new PipelineException(
                     Reason.NOT_FOUND,
                     "no application of " + request.pipelineId()
                             + " has committed offsets here, so there is nothing to save");
         }
         DirectoryArchive archive = new DirectoryArchive(directory);
-        Savepoint savepoint = new Savepoint(new Copier(cluster, archive, request.progress()), scope);
-        try (Stopped stopped = new Stopped(request, scope.applications())) {
+        Savepoint savepoint = new Savepoint(new Copier(cluster, archive, request.progress()), graph);
+        try (Stopped stopped = new Stopped(request, graph.parts(Part::isApplication))) {
             stopped.await();
             archive.prepare();
             savepoint.saveProvenance(request.pipelineId());
 
-            archive.complete(stopped.read(() -> savepoint.save(request.tables(), request.withdrawal())));
+            archive.complete(stopped.read(() -> savepoint.save(request.withdrawal())));
         }
         return savepoint.report.build(true);
     }
@@ -74,37 +74,36 @@ final class Savepoint {
         Map<String, Provenance> entries =
                 new ProvenanceLog(cluster.logClient(), pipelineId).read().parts();
         entries.keySet()
-                .retainAll(scope.applications().stream().map(Object::toString).toList());
+                .retainAll(
+                        graph.parts(Part::isApplication).stream().map(Part::key).toList());
         manifest.provenance().putAll(entries);
     }
 
-    private Manifest save(Map<String, List<String>> tables, Withdrawal withdrawal) {
-        var owners = new TopicOwners(cluster, scope, Journal.empty());
-        scope.applications().forEach(stage -> save(stage, owners.internalTopics(stage)));
-        scope.writtenAgain().stream()
+    private Manifest save(Withdrawal withdrawal) {
+        var owners = new TopicOwners(cluster, graph, Journal.empty());
+        graph.parts(Part::isApplication).forEach(part -> save(part, owners.internalTopics(part)));
+        outputs.stream()
                 .filter(cluster.topics()::contains)
-                .forEach(topic -> saveOutput(topic, tables.get(topic), withdrawal));
+                .forEach(topic ->
+                        saveOutput(topic, SinkTables.keyFields(graph, topic).orElse(null), withdrawal));
         return manifest;
     }
 
-    private void save(ResetStage stage, InternalTopics found) {
-        String id = stage.id();
+    private void save(Part part, InternalTopics found) {
+        String id = part.id();
         var unused = ResetMarker.generation(cluster.logClient(), id);
         var saved = new Manifest.Application(cluster.definitions(id), new ArrayList<>(), new TreeMap<>(), Map.of());
-        if (saved.definitions().isEmpty()
-                && !found.doubtful().isEmpty()
-                && Objects.requireNonNull(stage.application()).internalTopics() == null) {
+        if (saved.definitions().isEmpty() && !found.doubtful().isEmpty() && part instanceof UnknownApplication) {
             throw new PipelineException(
                     Reason.INVALID,
-                    found.doubtful() + " may belong to " + stage + " or to something else; name the pipeline file");
+                    found.doubtful() + " may belong to " + part.key()
+                            + " or to something else; name the pipeline file");
         }
         manifest.applications().put(id, saved);
-        Set<String> inputs = new TreeSet<>(stage.reads());
-        inputs.removeAll(Objects.requireNonNull(stage.application()).globals());
+        Set<String> inputs = new TreeSet<>(part.inputsWithOffsets());
         // The state may be from an earlier version of the program, with other inputs.
         cluster.topicsReadBy(id).stream()
-                .filter(topic ->
-                        !found.own().contains(topic) && !scope.writtenAgain().contains(topic))
+                .filter(topic -> !found.own().contains(topic) && !outputs.contains(topic))
                 .forEach(inputs::add);
         inputs.forEach(
                 topic -> manifest.topicIds().put(topic, cluster.logClient().topicId(topic)));

@@ -2,38 +2,41 @@ package io.splashdam.pipeline.reset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PartGraph;
+import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.definition.PluginDefinition;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Checks which topics and stages a reset claims. */
+/** Checks which topics and parts a reset claims. */
 class ScopeTest {
-    private static final ResetStage SOURCE =
-            new ResetStage(StageKind.SOURCE, "in", Set.of(), Set.of("raw"), "bad", null);
-    private static final ResetStage CLEAN = application("clean", "raw", "mid");
-    private static final ResetStage SUM = application("sum", "mid", "sums");
-    private static final ResetStage ARCHIVE =
-            new ResetStage(StageKind.SINK, "archive", Set.of("raw"), Set.of(), null, null);
-    private static final List<ResetStage> ALL = List.of(SOURCE, CLEAN, SUM, ARCHIVE);
+    private static final Part SOURCE = PluginDefinition.parse("p", "in", true, Map.of("writes", "raw"));
+    private static final Part CLEAN = application("clean", "raw", "mid");
+    private static final Part SUM = application("sum", "mid", "sums");
+    private static final Part ARCHIVE = PluginDefinition.parse("p", "archive", false, Map.of("topics", "raw"));
 
     @Test
     void anEmptiedTopicResetsItsWritersAndReaders() {
-        Scope scope = new Scope(ALL, List.of(SUM), Set.of("mid", "sums"));
+        Scope scope = Scope.of(graph(SOURCE, CLEAN, SUM, ARCHIVE), List.of(SUM), Set.of("mid", "sums"));
 
-        assertThat(scope.reset()).containsExactly(CLEAN, SUM);
-        assertThat(scope.writtenAgain())
-                .as("dead letters that the source writes too")
+        assertThat(scope.parts()).containsExactly(CLEAN, SUM);
+        assertThat(List.of("raw", "mid", "sums", "bad"))
+                .filteredOn(scope::isWrittenAgain)
+                .as("the dead letters")
                 .containsExactly("bad");
     }
 
     @Test
     void theTopicsOfLoopsAndSourcesMayHaveInput() {
-        Scope scope = Scope.ofApplications(List.of(SOURCE, SUM, application("back", "sums", "mid")));
+        PartGraph graph = graph(SOURCE, SUM, application("back", "sums", "mid"));
 
         assertThat(List.of("raw", "mid", "sums", "other"))
-                .filteredOn(scope::mayHaveInput)
+                .filteredOn(graph::mayHaveInput)
                 .containsExactly("raw", "mid", "sums");
     }
 
@@ -80,8 +83,14 @@ class ScopeTest {
                 .isEqualTo(topics);
     }
 
-    private static ResetStage application(String id, String input, String output) {
-        var application = new StageApplication(Set.of(), Set.of(), Set.of(), Path.of("state"), false);
-        return new ResetStage(StageKind.APPLICATION, id, Set.of(input), Set.of(output), "bad", application);
+    private static PartGraph graph(Part... parts) {
+        return new PartGraph("p", List.of(parts), List.of());
+    }
+
+    private static Part application(String id, String input, String output) {
+        var builder = new StreamsBuilder();
+        builder.stream(input).to(output);
+        return new PipelineApplication(
+                id, StreamsConfig.of(id).with("errors.dead.letter.queue.topic.name", "bad"), builder.build());
     }
 }

@@ -34,7 +34,7 @@ class TopicWritersTest {
                 .to("out");
         var config = new StreamsConfig(Map.of("application.id", "a", "default.value.serde", defaultValues));
         var application = new PipelineApplication("a", config, builder.build());
-        return new PartGraph("p", List.of(application), List.of(), List.of()).writersOf("out");
+        return new PartGraph("p", List.of(application), List.of()).formatsOf("out");
     }
 
     private static String convert(RowTypes types, String json) throws BadRowException {

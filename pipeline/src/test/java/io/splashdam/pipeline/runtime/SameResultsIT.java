@@ -151,7 +151,6 @@ class SameResultsIT {
         return new PartGraph(
                 id,
                 List.of(application(id + "-first", first, state), application(id + "-second", second, state)),
-                List.of(),
                 List.of());
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.picture;
 
+import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,12 @@ public final class TopologyPicture {
     public record App(
             String name,
             ProcessorTopology topology,
-            @Nullable String deadLetterTopic) {}
+            @Nullable String deadLetterTopic) {
+        /** Describes an application that has not been planned. */
+        public App(String name, Topology definition, @Nullable String deadLetterTopic) {
+            this(name, definition.unwrap(ProcessorTopology.class), deadLetterTopic);
+        }
+    }
 
     /**
      * Describes a connector of a pipeline, with the topics that it reads and writes.
