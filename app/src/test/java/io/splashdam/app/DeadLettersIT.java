@@ -302,7 +302,7 @@ class DeadLettersIT {
         runTwoSteps(0);
         awaitLetters(1);
         CommandRun.withInput(
-                "@format=4\n",
+                "@format=5\n",
                 "produce",
                 "--bootstrap",
                 bootstrap,
@@ -311,10 +311,10 @@ class DeadLettersIT {
                 "--key-separator",
                 "=");
 
-        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 4");
+        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 5");
         assertThat(CommandRun.of("stores", "--application-id", "shop", "--bootstrap", bootstrap)
                         .err())
-                .contains("format version 4");
+                .contains("format version 5");
         awaitLetters(1);
     }
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The open transaction of another producer can hide the records of a load, or its state. Neither ends the wait for it. */
 class HiddenLoadIT {
-    private static final String OFFSETS = "revenue-connect-offsets";
+    private static final String OFFSETS = "revenue-splashdam-records";
     private static final Load LOAD = new Load(new Load.Origin("revenue", "orders"), 7, true);
     private static final long HOUR_MS = 3_600_000;
 
@@ -40,7 +40,7 @@ class HiddenLoadIT {
                 var other = producer(rig, Map.of("transactional.id", "other"));
                 var logClient = Embedded.on(rig.splashdam).unwrap(LogClient.class)) {
             rig.create(OFFSETS);
-            leaveOpen(other, new ProducerRecord<>(OFFSETS, "refunds\tfile", "1"));
+            leaveOpen(other, new ProducerRecord<>(OFFSETS, "offset/refunds/file", "1"));
             source.send(endOfLoad()).get();
             LoadLog loads = new LoadLog(logClient, "revenue");
 

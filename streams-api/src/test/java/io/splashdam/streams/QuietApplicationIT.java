@@ -390,7 +390,7 @@ class QuietApplicationIT {
     @Test
     void patternDoesNotMatchTheRecordedPartitionsOfOthers() throws Exception {
         try (Rig rig = new Rig(temp).withoutWait()) {
-            rig.create("intake-connect-offsets");
+            rig.create("intake-splashdam-records");
             rig.lines.writeKeys("in", 10);
             try (KafkaStreams other = rig.start(Mode.EMBEDDED, Rig::copy, "application.id", "invoices")) {
                 Rig.catchUp(other);

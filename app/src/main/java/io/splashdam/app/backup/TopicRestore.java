@@ -2,7 +2,7 @@ package io.splashdam.app.backup;
 
 import io.splashdam.app.stopped.StoredLog;
 import io.splashdam.broker.backup.remote.BackedUpTopic;
-import io.splashdam.pipeline.task.SourceOffsets;
+import io.splashdam.pipeline.records.RestoredTopic;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -150,7 +150,7 @@ final class TopicRestore implements AutoCloseable {
             // In a compacted topic, a source that starts again replaces the old rows, and adds the changes since the
             // backup.
             if (!source.topic().configs().getOrDefault("cleanup.policy", "").contains("compact")) {
-                SourceOffsets.keepFor(log, name, System.currentTimeMillis());
+                RestoredTopic.announce(log, name);
             }
             if (name.equals(source.topic().name())) {
                 new RestoredReaders(source, committing, report).run(log, admin, connect.bootstrap());

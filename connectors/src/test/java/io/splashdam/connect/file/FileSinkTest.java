@@ -78,7 +78,7 @@ class FileSinkTest {
 
     @ParameterizedTest
     @CsvSource({
-        "@format 4, 'format version 4, but this version of Splashdam reads up to 3: use the newer version'",
+        "@format 5, 'format version 5, but this version of Splashdam reads up to 4: use the newer version'",
         "orders-0 7 10, unknown line",
         "orders-0 7 10 2 txt more, unknown line"
     })

@@ -356,7 +356,7 @@ class RowTimesIT extends LoadFixture {
         try (var log = Splashdam.open(directory.resolve("data"));
                 var logClient = Embedded.on(log).unwrap(LogClient.class);
                 var writer = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
-            CompactedTopic.write(logClient, "books", "books-connect-offsets", Map.of("\trows\towners", ""), 0);
+            CompactedTopic.write(logClient, "books", "books-splashdam-records", Map.of("rows/owners", ""), 0);
             for (int id = 0; id < 20; id++) {
                 var unused = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
             }

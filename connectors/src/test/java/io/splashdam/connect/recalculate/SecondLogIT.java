@@ -15,7 +15,8 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SinkConnector;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.provenance.TargetOwner;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
@@ -182,14 +183,14 @@ class SecondLogIT {
     void instancesThatStartAtOnceAgreeOnTheId() {
         try (Splashdam log = Splashdam.inMemory()) {
             for (int round = 0; round < 20; round++) {
-                var provenance = new ProvenanceLog(Embedded.on(log).unwrap(LogClient.class), "p" + round);
-                List<CompletableFuture<String>> ids = Stream.generate(() -> CompletableFuture.supplyAsync(
-                                provenance::createLogId, task -> new Thread(task).start()))
+                var owner = new TargetOwner(new PipelineRecords(Embedded.on(log).unwrap(LogClient.class), "p" + round));
+                List<CompletableFuture<String>> ids = Stream.generate(() ->
+                                CompletableFuture.supplyAsync(owner::createLogId, task -> new Thread(task).start()))
                         .limit(4)
                         .toList();
 
                 assertThat(ids.stream().map(CompletableFuture::join).toList())
-                        .containsOnly(provenance.logId().orElseThrow());
+                        .containsOnly(owner.logId().orElseThrow());
             }
         }
     }

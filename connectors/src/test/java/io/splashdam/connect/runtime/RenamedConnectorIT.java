@@ -17,11 +17,11 @@ import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
-import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,18 +89,24 @@ class RenamedConnectorIT {
         if (!Files.exists(file)) {
             Files.move(temp.resolve("done/items"), file);
         }
-        Map<String, String> positions = new HashMap<>(Map.of("old\titems", "unreadable"));
+        var records = new PipelineRecords(log, "app");
+        Map<String, String> positions = new HashMap<>(committedOffsets(records, "in"));
+        positions.put("items", "unreadable");
         // The ids of both topics stay.
-        CompactedTopic.read(log, SourceOffsets.topicOf("app")).keySet().stream()
-                .filter(key -> !key.endsWith("\t") && !key.endsWith("\torigin"))
-                .forEach(key -> positions.put(key, "unreadable"));
-        CompactedTopic.write(log, "app", SourceOffsets.topicOf("app"), positions, System.currentTimeMillis());
+        positions.replaceAll((partition, offset) -> partition.equals("origin") ? offset : "unreadable");
+        SourceOffsets.accept(records, "old", positions);
         String error = copy("old", source, "in", 1);
 
         assertThat(copy("new", source, "in", 2)).isNull();
 
         assertThat(TopicRecords.values(log, "in", 4)).isEqualTo(json(1, 2, 1, 2));
         assertThat(error).contains("choose a new", "can repeat records");
+    }
+
+    private Map<String, String> committedOffsets(PipelineRecords records, String topic) {
+        return SourceOffsets.committed(log, records.read(), Map.of("old", topic))
+                .get("old")
+                .offsets();
     }
 
     @Test
@@ -126,8 +132,10 @@ class RenamedConnectorIT {
         copy("old", source, "first", 2);
 
         // The source has copied further records, which the origin no longer has.
-        Map<String, String> positions = Map.of("old\torigin-0", "99");
-        CompactedTopic.write(log, "app", SourceOffsets.topicOf("app"), positions, System.currentTimeMillis());
+        var records = new PipelineRecords(log, "app");
+        Map<String, String> positions = new HashMap<>(committedOffsets(records, "first"));
+        positions.put("origin-0", "99");
+        SourceOffsets.accept(records, "old", positions);
         write(3);
         assertThat(copy("old", source, "first", 1)).contains("a new connector name into a new topic");
 

@@ -31,9 +31,8 @@ public record TopicState(TopicImage image, Map<Integer, Replica> leaders, double
                 || name.endsWith("-store-definitions")
                 || name.endsWith("-writer-progress")
                 || name.endsWith("-store-replay")
-                || name.endsWith("-connect-offsets")
                 || OF_WORKERS.matcher(name).matches()
-                || name.endsWith("-splashdam-provenance")
+                || name.endsWith("-splashdam-records")
                 || name.endsWith("-splashdam-reset");
     }
 

@@ -5,6 +5,7 @@ import io.splashdam.broker.console.PauseReport;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.ConnectorSupervisor;
 import io.splashdam.streams.KafkaStreams;
@@ -54,7 +55,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
 
     public PausedParts(String pipelineId, LogClient logClient, InstantSource clock) {
         this.pipelineId = pipelineId;
-        this.skips = new SkipLog(logClient, pipelineId);
+        this.skips = new SkipLog(logClient, new PipelineRecords(logClient, pipelineId));
         this.clock = clock;
         this.checker = new Thread(this::checkUntilClosed, pipelineId + "-paused-parts");
         checker.setDaemon(true);

@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.pause;
 
-import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
@@ -11,16 +11,22 @@ import java.util.Map;
  * Stores which records users have allowed to be skipped. A decision holds for all processes of the pipeline, after a crash, and
  * whenever the record is read again. Thread-safe.
  */
-record SkipLog(LogClient logClient, String pipelineId) {
+record SkipLog(LogClient logClient, PipelineRecords records) {
+    /** Named {@code PART/TOPIC_ID/RECORD}. */
+    private static final RecordType<Skip> SKIP = RecordType.of("skip", Skip.class);
+
+    /** Records when a user has allowed the skip. */
+    private record Skip(long timeMs) {}
+
     /** Stores a decision, after it has created the topic for the dead letter. */
     void allow(SupervisedPart part, FailedRecord record) {
         createTopic(part);
-        provenance().allowSkip(key(part, record));
+        records.put(SKIP, name(part, record), new Skip(System.currentTimeMillis()));
     }
 
     /** Returns true if there is a decision for the record. The topic for the dead letter then exists. */
     boolean allows(SupervisedPart part, FailedRecord record) {
-        boolean isAllowed = provenance().allowsSkip(key(part, record));
+        boolean isAllowed = records.get(SKIP, name(part, record)).isPresent();
         if (isAllowed) {
             createTopic(part);
         }
@@ -29,8 +35,7 @@ record SkipLog(LogClient logClient, String pipelineId) {
 
     /** Returns a number that changes with each decision. It is much cheaper than {@link #allows}. */
     long version() {
-        String topic = provenance().topic();
-        return logClient.topics().contains(topic) ? logClient.endOffset(new TopicPartition(topic, 0)) : -1;
+        return records.version(SKIP);
     }
 
     private void createTopic(SupervisedPart part) {
@@ -38,12 +43,8 @@ record SkipLog(LogClient logClient, String pipelineId) {
     }
 
     /** A topic that has been created again has other records at the same offsets. */
-    private String key(SupervisedPart part, FailedRecord record) {
+    private String name(SupervisedPart part, FailedRecord record) {
         String topicId = record.topic().isEmpty() ? "" : logClient.topicId(record.topic());
         return part.name() + "/" + topicId + "/" + record;
-    }
-
-    private ProvenanceLog provenance() {
-        return new ProvenanceLog(logClient, pipelineId);
     }
 }

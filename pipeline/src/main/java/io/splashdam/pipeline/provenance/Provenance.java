@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.provenance;
 
+import io.splashdam.pipeline.records.RecordType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.function.Predicate;
  * @param shared those of its topics that have records which nothing can write again, such as those of a producer or a feed
  */
 public record Provenance(String fingerprint, Set<String> writes, Set<String> shared, List<Reason> reasons) {
+    /** Named by the part: {@code source NAME}, {@code application ID} or {@code sink NAME}. */
+    public static final RecordType<Provenance> TYPE = RecordType.of("provenance", Provenance.class);
+
     /** Counts as equal to every fingerprint. */
     public static final String UNKNOWN = "";
 

@@ -3,18 +3,27 @@ package io.splashdam.pipeline.provenance;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps a pipeline from writing to the targets that the same pipeline has written from another log (ADR 214). Thread-safe. */
-public record TargetOwner(ProvenanceLog provenanceLog) {
+public record TargetOwner(PipelineRecords records) {
     private static final Logger log = LoggerFactory.getLogger(TargetOwner.class);
+
+    /** Named by the proposed id. */
+    private static final RecordType<Proposal> LOG_ID = RecordType.of("log-id", Proposal.class);
+
+    /** Records when an instance has proposed an id for the log. */
+    private record Proposal(long timeMs) {}
 
     /** Returns true if a target has results of another log. A target that is not available is checked when its sink opens. */
     public boolean isOfOtherLog(SinkConnector sink) {
@@ -28,10 +37,9 @@ public record TargetOwner(ProvenanceLog provenanceLog) {
 
     /** The target is asked first, because another instance may be creating the id of the log. */
     private boolean hasOtherOwner(SinkConnector sink) throws IOException {
-        Optional<String> owner = sink instanceof ReplacingSinkConnector owned
-                ? owned.owner(provenanceLog.pipelineId())
-                : Optional.empty();
-        return owner.isPresent() && !owner.equals(provenanceLog.logId());
+        Optional<String> owner =
+                sink instanceof ReplacingSinkConnector owned ? owned.owner(records.pipelineId()) : Optional.empty();
+        return owner.isPresent() && !owner.equals(logId());
     }
 
     /** Returns the refusal for those of the sinks, by their names, whose targets have results of another log. */
@@ -60,8 +68,24 @@ public record TargetOwner(ProvenanceLog provenanceLog) {
     /** Records this log in a target, also if the target has results of another log. */
     public void takeOver(SinkConnector sink) throws IOException {
         if (sink instanceof ReplacingSinkConnector owned) {
-            owned.setOwner(provenanceLog.pipelineId(), provenanceLog.createLogId());
+            owned.setOwner(records.pipelineId(), createLogId());
         }
+    }
+
+    /** Returns the random id of the pipeline's log, unless it has none yet. */
+    public Optional<String> logId() {
+        return records.read().all(LOG_ID).keySet().stream().findFirst();
+    }
+
+    /**
+     * Returns the id of the log, and creates it if necessary. Instances that start at once each propose an id, and the first
+     * one in the topic counts. Compaction keeps that order, because each proposal has its own key.
+     */
+    public String createLogId() {
+        return logId().orElseGet(() -> {
+            records.put(LOG_ID, UUID.randomUUID().toString(), new Proposal(System.currentTimeMillis()));
+            return logId().orElseThrow();
+        });
     }
 
     private PipelineException describe(Map<String, SinkConnector> sinks) {
@@ -71,7 +95,7 @@ public record TargetOwner(ProvenanceLog provenanceLog) {
         String names = sinks.keySet().stream().map(name -> "sink." + name).collect(Collectors.joining(","));
         return new PipelineException(
                 PipelineException.Reason.CONFLICT,
-                "pipeline " + provenanceLog.pipelineId() + " has written " + targets + " from another log."
+                "pipeline " + records.pipelineId() + " has written " + targets + " from another log."
                         + " This may be a copy of the program, or it has got a new data directory or another cluster.\n"
                         + "To keep those results, use the log that wrote them, or give this copy a target of its own.\n"
                         + "To replace them with the results of this log, which may lack older input, use "

@@ -8,7 +8,6 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
-import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.state.remedy.Remedy;
@@ -46,12 +45,14 @@ final class Acceptance {
         review.graph.parts().stream()
                 .filter(review::isTargetRemoved)
                 .forEach(sink -> acceptRemovedTarget(review, sink));
-        review.provenanceLog.write(review.changedEntries());
-        review.provenanceLog.update(review.graph.parts().stream().map(Part::key).toList(), (key, entry) -> {
-            Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
-            boolean isMirror = sources.stream().anyMatch(source -> source.key().equals(key) && review.isMirror(source));
-            return isMirror ? accepted.with(ACCEPTED) : accepted;
-        });
+        review.records.write(review.changedEntries());
+        review.records.update(
+                Provenance.TYPE, review.graph.parts().stream().map(Part::key).toList(), (key, entry) -> {
+                    Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
+                    boolean isMirror =
+                            sources.stream().anyMatch(source -> source.key().equals(key) && review.isMirror(source));
+                    return isMirror ? accepted.with(ACCEPTED) : accepted;
+                });
         return review.differences(any -> true);
     }
 
@@ -79,8 +80,7 @@ final class Acceptance {
             Map<String, String> offsets = part.source() instanceof RepeatingSource repeating
                     ? repeating.acceptRepeats(committed)
                     : Objects.requireNonNull(part.source()).accept(committed);
-            Request request = review.request;
-            SourceOffsets.accept(request.cluster().logClient(), request.pipelineId(), part.id(), offsets);
+            SourceOffsets.accept(review.records, part.id(), offsets);
         } catch (IOException e) {
             throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);
         }

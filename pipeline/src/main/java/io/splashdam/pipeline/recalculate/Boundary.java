@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -30,19 +31,19 @@ record Boundary(
         Map<String, Set<String>> shareGroups,
         Set<String> resent,
         boolean closesWindows) {
-    private static final String KEY = "replay/boundary";
+    private static final RecordType<Boundary> TYPE = RecordType.of("replay-boundary", Boundary.class);
 
     /** Returns the boundary that the applications have yet to reach. */
-    static Optional<Boundary> read(ProvenanceLog log) {
-        return log.value(KEY, Boundary.class);
+    static Optional<Boundary> read(PipelineRecords records) {
+        return records.get(TYPE, RecordType.SINGLE);
     }
 
-    static void delete(ProvenanceLog log) {
-        log.delete(KEY);
+    static void delete(PipelineRecords records) {
+        records.delete(TYPE, RecordType.SINGLE);
     }
 
-    void write(ProvenanceLog log) {
-        log.put(KEY, this);
+    void write(PipelineRecords records) {
+        records.put(TYPE, RecordType.SINGLE, this);
     }
 
     /** Returns the offset of each partition of an input topic, or nothing if no boundary lies in it. */

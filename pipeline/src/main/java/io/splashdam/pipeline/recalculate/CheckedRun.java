@@ -9,7 +9,8 @@ import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.provenance.Cause;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.Changes;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.runtime.StartSteps;
 import io.splashdam.pipeline.task.ConnectorHold;
@@ -92,14 +93,14 @@ public final class CheckedRun implements AutoCloseable {
     public void recalculateForService(Choices given) {
         Choices choices = given.allowing(keys.allowed());
         ServiceOptions options = reviewing(reviewer -> ServiceOptions.of(choices.work(), reviewer.review()));
-        boolean isRestart = options.isRecorded(provenanceLog());
+        boolean isRestart = options.isRecorded(records());
         recalculate(
                 // Another instance may do the work while this one waits.
-                review -> options.isRecorded(review.provenanceLog)
+                review -> options.isRecorded(review.records)
                         ? RecalculationPlan.ofRun(review, Cause::isEdit)
                         : RecalculationPlan.ofCommand(review, choices),
                 isRestart ? Choices.onlyAllowing(choices.allowed()) : choices);
-        options.record(provenanceLog());
+        options.record(records());
         hasServiceOptions = true;
     }
 
@@ -149,7 +150,7 @@ public final class CheckedRun implements AutoCloseable {
 
     private void start(boolean isEnding) throws InterruptedException {
         run.start(isEnding, new StartSteps() {
-            private ProvenanceLog.@Nullable Entries changes;
+            private @Nullable Changes changes;
             private List<Difference> warnings = List.of();
             private List<String> mirroredTables = List.of();
             private Optional<Replay> replay = Optional.empty();
@@ -175,13 +176,13 @@ public final class CheckedRun implements AutoCloseable {
 
             @Override
             public void beforeRecords() {
-                provenanceLog().write(Objects.requireNonNull(changes));
+                records().write(Objects.requireNonNull(changes));
                 unmatched = UnmatchedEvents.beforeRun(mirroredTables, run);
                 warnings.stream()
                         .filter(each -> each.kind() != Difference.Kind.CHANGED)
                         .forEach(each -> log.warn("{}. {}", each, Refusals.answers(List.of(), List.of(), !isEnding)));
                 if (!hasServiceOptions) {
-                    ServiceOptions.forget(provenanceLog());
+                    ServiceOptions.forget(records());
                 }
             }
 
@@ -235,7 +236,7 @@ public final class CheckedRun implements AutoCloseable {
         replacements.clear();
         for (Part sink : review.graph.parts()) {
             if (review.isReplacing(sink)) {
-                var replacement = new TargetReplacement(provenanceLog(), sink.key(), review.replacementOf(sink));
+                var replacement = new TargetReplacement(records(), sink.key(), review.replacementOf(sink));
                 replacements.add(replacement);
                 run.instance().connectors().unwrap(ConnectorHold.class).replace(sink.id(), replacement);
             }
@@ -326,8 +327,8 @@ public final class CheckedRun implements AutoCloseable {
         return findings.addTo(run.summary());
     }
 
-    private ProvenanceLog provenanceLog() {
-        return new ProvenanceLog(run.instance().logClient(), run.definition().id());
+    private PipelineRecords records() {
+        return new PipelineRecords(run.instance().logClient(), run.definition().id());
     }
 
     private interface Action<T> {

@@ -1,7 +1,8 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.definition.PartGraph;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.IntStream;
  * @param offsets the greatest committed offset of the applications, by {@code TOPIC-PARTITION}
  */
 record ClosedWindows(Map<String, Long> offsets) {
-    private static final String KEY = "replay/closed-windows";
+    private static final RecordType<ClosedWindows> TYPE = RecordType.of("closed-windows", ClosedWindows.class);
 
     static void record(PartGraph graph, LogClient log) {
         if (graph.applications().stream().anyMatch(each -> each.outline().canLeaveWindowsOpen())) {
@@ -23,14 +24,14 @@ record ClosedWindows(Map<String, Long> offsets) {
             graph.applications()
                     .forEach(each -> log.latestCommittedOffsets(each.id())
                             .forEach((partition, offset) -> offsets.merge(partition.toString(), offset, Math::max)));
-            new ProvenanceLog(log, graph.id()).put(KEY, new ClosedWindows(offsets));
+            new PipelineRecords(log, graph.id()).put(TYPE, RecordType.SINGLE, new ClosedWindows(offsets));
         }
     }
 
     /** Returns true if no record has been processed since the windows were closed. */
     static boolean areClosedAt(Map<String, List<Long>> processed, Review review) {
-        return review.provenanceLog
-                .value(KEY, ClosedWindows.class)
+        return review.records
+                .get(TYPE, RecordType.SINGLE)
                 .filter(closed ->
                         processed.entrySet().stream().allMatch(each -> closed.isAt(each.getKey(), each.getValue())))
                 .isPresent();

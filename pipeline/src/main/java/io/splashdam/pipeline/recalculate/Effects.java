@@ -51,7 +51,7 @@ final class Effects {
         this.review = review;
         this.log = review.request.cluster().logClient();
         this.replaced = replaced;
-        this.pending = replaced.isEmpty() ? Optional.empty() : Boundary.read(review.provenanceLog);
+        this.pending = replaced.isEmpty() ? Optional.empty() : Boundary.read(review.records);
         this.recipients = recipients(review, replaced, review.request.cluster().shareGroupsReading(replaced));
         this.chain = new Chain(review, recipients);
     }
@@ -225,7 +225,7 @@ final class Effects {
             stopped.fence();
         }
         // The new code may process records, even if the recalculation is then refused.
-        review.provenanceLog.write(review.changedEntries());
+        review.records.write(review.changedEntries());
         List<Part> runnable = runnable();
         // The results that wait for late records can be released only if all applications take part.
         boolean runsAll = runnable.containsAll(chain.applications);
@@ -288,6 +288,6 @@ final class Effects {
         pending.map(first -> first.followedBy(boundary))
                 .orElse(boundary)
                 .withEmptied(emptied)
-                .write(review.provenanceLog);
+                .write(review.records);
     }
 }

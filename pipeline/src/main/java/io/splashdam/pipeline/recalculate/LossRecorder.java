@@ -4,8 +4,9 @@ import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.streams.DroppedRecords;
@@ -26,7 +27,7 @@ final class LossRecorder {
     private static final String LATE = "records were late";
     private static final String DELETED = "records were deleted before they were read";
 
-    private final ProvenanceLog provenanceLog;
+    private final PipelineRecords records;
     private final PipelineInstance instance;
     private final Map<Part, KafkaStreams> applications = new LinkedHashMap<>();
     private final List<ConnectorDefinition> connectors;
@@ -42,7 +43,7 @@ final class LossRecorder {
      * @param hasAllInput true for a run to the end whose sources begin at their beginning, or have read everything
      */
     LossRecorder(Review review, PipelineInstance instance, boolean hasAllInput) {
-        this.provenanceLog = new ProvenanceLog(instance.logClient(), review.request.pipelineId());
+        this.records = new PipelineRecords(instance.logClient(), review.request.pipelineId());
         this.instance = instance;
         this.connectors = review.graph.connectors();
         this.fresh = review.graph.parts().stream()
@@ -110,7 +111,7 @@ final class LossRecorder {
             return;
         }
         try {
-            provenanceLog.update(List.of(part.key()), (key, before) -> before.with(reason));
+            records.update(Provenance.TYPE, List.of(part.key()), (key, before) -> before.with(reason));
             recorded.add(entry);
         } catch (RuntimeException e) {
             log.warn("Later runs will not know about {} that {}: {}", part, reason.text(), e.getMessage());

@@ -4,8 +4,8 @@ import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.Reason;
+import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.reread.TopicRewrite;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetOperation;
@@ -16,7 +16,6 @@ import io.splashdam.streams.engine.log.LogClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -43,8 +42,8 @@ final class Recalculator {
     static void execute(RecalculationPlan plan, TopicRewrite.Pause pause) throws InterruptedException {
         Review review = plan.review;
         Request request = review.request;
-        review.provenanceLog.write(review.changedEntries());
-        review.provenanceLog.write(markedAsUnfinished(plan));
+        review.records.write(review.changedEntries());
+        review.records.write(markedAsUnfinished(plan));
         plan.effects().record(plan.emptied());
 
         plan.parts().stream()
@@ -61,8 +60,7 @@ final class Recalculator {
         for (Part source : plan.parts()) {
             if (source.source() != null && !plan.rewritten().containsAll(source.outputs())) {
                 SourceOffsets.restart(
-                        request.cluster().logClient(),
-                        request.pipelineId(),
+                        review.records,
                         source.id(),
                         review.input(source).map(InputReview::offsets).orElse(Map.of()),
                         true);
@@ -71,8 +69,10 @@ final class Recalculator {
                 UnmatchedEvents.forget(review.topicOf(source));
             }
         }
-        review.provenanceLog.update(
-                plan.parts().stream().map(Part::key).toList(), (key, entry) -> entry.without(UNFINISHED::equals));
+        review.records.update(
+                Provenance.TYPE,
+                plan.parts().stream().map(Part::key).toList(),
+                (key, entry) -> entry.without(UNFINISHED::equals));
     }
 
     private static void startOver(Part sink, Set<String> topics, Request request) {
@@ -104,23 +104,29 @@ final class Recalculator {
                 .forEach(sink -> startOver(sink, plan.rewritten(), plan.review.request));
     }
 
-    private static ProvenanceLog.Entries markedAsUnfinished(RecalculationPlan plan) {
-        var entries = new ProvenanceLog.Entries(new TreeMap<>(), new TreeMap<>());
+    private static Changes markedAsUnfinished(RecalculationPlan plan) {
+        Changes changes = new Changes();
         for (RemovedPart part : plan.review.removed()) {
             Provenance entry = part.entry();
             // Another part may still take the place of this one, and then has to know what it has written.
             Set<String> left = new TreeSet<>(entry.writes());
             left.removeAll(plan.emptied());
-            entries.parts().put(part.key(), Review.retired(entry).withVersion(entry.fingerprint(), left));
+            changes.put(Provenance.TYPE, part.key(), Review.retired(entry).withVersion(entry.fingerprint(), left));
         }
         for (Part part : plan.parts()) {
-            entries.parts().put(part.key(), afterwards(plan, part).with(UNFINISHED));
+            changes.put(Provenance.TYPE, part.key(), afterwards(plan, part).with(UNFINISHED));
             if (part.isSink()) {
-                entries.replacing()
-                        .put(part.key(), plan.restarts().replacesTarget(part) ? plan.review.fingerprint(part) : "");
+                if (plan.restarts().replacesTarget(part)) {
+                    changes.put(
+                            TargetReplacement.TYPE,
+                            part.key(),
+                            new TargetReplacement.Due(plan.review.fingerprint(part)));
+                } else {
+                    changes.delete(TargetReplacement.TYPE, part.key());
+                }
             }
         }
-        return entries;
+        return changes;
     }
 
     /** The first attempt has recorded what stays. A repetition no longer finds the progress that shows it. */

@@ -1,9 +1,9 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.definition.Part;
-import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.provenance.Provenance;
+import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.task.SourceOffsets;
-import java.util.Map;
 import java.util.Optional;
 
 /** Lets a source that has been renamed continue where it was, so that its topic gets no record twice. It can be repeated. */
@@ -35,10 +35,8 @@ final class RenamedSources {
     }
 
     private static void adopt(Part source, RemovedPart former, Review review) {
-        Request request = review.request;
-
-        SourceOffsets.adopt(request.cluster().logClient(), request.pipelineId(), source.id(), former.id());
-        review.provenanceLog.write(Map.of(source.key(), former.entry()));
-        review.provenanceLog.delete(former.key());
+        SourceOffsets.adopt(review.records, source.id(), former.id());
+        review.records.write(
+                new Changes().put(Provenance.TYPE, source.key(), former.entry()).delete(Provenance.TYPE, former.key()));
     }
 }

@@ -2,7 +2,7 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.runtime.LimitedRun;
 import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.pipeline.task.ConnectorHold;
@@ -29,7 +29,7 @@ final class Replay {
 
     private final PipelineRun run;
     private final LogClient logClient;
-    private final ProvenanceLog provenanceLog;
+    private final PipelineRecords records;
     private final Boundary boundary;
     private final List<Recipient> recipients;
     private final Set<String> newInputs;
@@ -39,7 +39,7 @@ final class Replay {
     private Replay(PipelineRun run, Review review, Boundary boundary, List<Recipient> recipients) {
         this.run = run;
         this.logClient = run.instance().logClient();
-        this.provenanceLog = new ProvenanceLog(logClient, review.request.pipelineId());
+        this.records = new PipelineRecords(logClient, review.request.pipelineId());
         this.boundary = boundary;
         this.recipients = recipients;
         var chain = new Chain(review, recipients);
@@ -56,7 +56,7 @@ final class Replay {
 
     /** Limits the input of a run if a recalculation has left a boundary. Must be called before the applications start. */
     static Optional<Replay> prepare(PipelineRun run, Review review) {
-        return Boundary.read(review.provenanceLog).map(boundary -> {
+        return Boundary.read(review.records).map(boundary -> {
             List<Recipient> skipping = Effects.recipients(review, boundary.replaced(), boundary.shareGroups()).stream()
                     .filter(each -> !boundary.resent().contains(each.name()))
                     .toList();
@@ -92,7 +92,7 @@ final class Replay {
                 if (boundary.closesWindows()) {
                     ClosedWindows.record(run.definition().graph(), logClient);
                 }
-                Boundary.delete(provenanceLog);
+                Boundary.delete(records);
             }
         }
         limited.lift();
@@ -101,7 +101,7 @@ final class Replay {
     }
 
     private boolean isPassedElsewhere() {
-        return Boundary.read(provenanceLog).isEmpty();
+        return Boundary.read(records).isEmpty();
     }
 
     private long skip(Recipient recipient) {

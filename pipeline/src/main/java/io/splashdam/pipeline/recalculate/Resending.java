@@ -30,7 +30,7 @@ record Resending(List<Recipient> recipients) {
         topics.addAll(review.definition().graph().namedTopics());
         Map<String, Set<String>> shareGroups =
                 new HashMap<>(review.request.cluster().shareGroupsReading(topics));
-        Boundary.read(review.provenanceLog)
+        Boundary.read(review.records)
                 .ifPresent(boundary -> boundary.shareGroups().forEach(shareGroups::putIfAbsent));
         List<Recipient> all = Effects.recipients(review, topics, shareGroups);
         return new Resending(names.stream().map(name -> find(name, all)).toList());
@@ -56,8 +56,8 @@ record Resending(List<Recipient> recipients) {
             return;
         }
         Review review = reviews.get();
-        Optional<Boundary> pending = Boundary.read(review.provenanceLog);
-        pending.ifPresent(boundary -> boundary.withResent(names()).write(review.provenanceLog));
+        Optional<Boundary> pending = Boundary.read(review.records);
+        pending.ifPresent(boundary -> boundary.withResent(names()).write(review.records));
         Set<String> replaying = pending.map(Boundary::replaced).orElse(Set.of());
         recipients.forEach(each -> rewind(each.reading(topic -> !replaying.contains(topic)), review));
     }

@@ -15,8 +15,10 @@ import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.Reason;
+import io.splashdam.pipeline.records.Changes;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.OriginComparison;
 import io.splashdam.pipeline.reset.Cluster;
@@ -61,12 +63,13 @@ final class Review {
     /** The parts of the request. Its sources can read what they have written earlier. */
     final PartGraph graph;
 
-    final ProvenanceLog provenanceLog;
+    final PipelineRecords records;
     final LoadPlan loadPlan;
 
     private final Cluster cluster;
     private final Map<String, String> fingerprints;
-    private final ProvenanceLog.Entries stored;
+    private final Map<String, Provenance> stored;
+    private final Map<String, TargetReplacement.Due> replacing;
     private final Map<String, Committed> committed;
 
     /** The entries as a start would record them, including those of the parts that have been removed. */
@@ -86,15 +89,17 @@ final class Review {
                 .withSources((part, source) ->
                         source.withHistory(new TopicHistory(cluster.logClient(), part.topic(), part.name())));
         this.fingerprints = request.graph().parts().stream().collect(Collectors.toMap(Part::key, fingerprints::of));
-        this.provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
-        this.stored = provenanceLog.read();
-        this.entries = new TreeMap<>(stored.parts());
+        this.records = new PipelineRecords(cluster.logClient(), request.pipelineId());
+        Snapshot snapshot = records.read();
+        this.stored = new TreeMap<>(snapshot.all(Provenance.TYPE));
+        this.replacing = snapshot.all(TargetReplacement.TYPE);
+        this.entries = new TreeMap<>(stored);
         this.loadPlan = new LoadPlan(definition().graph(), false);
-        this.committed = SourceOffsets.committed(cluster.logClient(), request.pipelineId(), topicsBySource());
+        this.committed = SourceOffsets.committed(cluster.logClient(), snapshot, topicsBySource());
         graph.parts().forEach(this::reviewInput);
         graph.parts().forEach(this::compareVersion);
         graph.parts().forEach(this::noteOnlyCopy);
-        stored.parts().forEach(this::findFormerOutputs);
+        stored.forEach(this::findFormerOutputs);
     }
 
     private Review(Review other) {
@@ -102,8 +107,9 @@ final class Review {
         this.cluster = other.cluster;
         this.graph = other.graph;
         this.fingerprints = other.fingerprints;
-        this.provenanceLog = other.provenanceLog;
+        this.records = other.records;
         this.stored = other.stored;
+        this.replacing = other.replacing;
         this.entries = other.entries;
         this.loadPlan = other.loadPlan;
         this.committed = other.committed;
@@ -119,7 +125,7 @@ final class Review {
     }
 
     private void compareVersion(Part part) {
-        Provenance before = stored.parts().get(part.key());
+        Provenance before = stored.get(part.key());
         if (before == null) {
             entries.put(part.key(), Provenance.of(fingerprint(part), results(part)));
             if (!hasProgress(part)) {
@@ -141,7 +147,7 @@ final class Review {
 
     /** Returns true if an unchanged sink would continue in the middle of its topics, although its target is gone. */
     boolean isTargetRemoved(Part part) {
-        Provenance before = stored.parts().get(part.key());
+        Provenance before = stored.get(part.key());
         boolean isUnchanged = before != null && before.fingerprint().equals(fingerprint(part));
         return part.sink() instanceof ReplacingSinkConnector sink
                 && isUnchanged
@@ -169,8 +175,7 @@ final class Review {
     private void findUnknownWriters(Part part) {
         for (String topic : part.outputs()) {
             boolean isExplained = graph.writersOf(topic).stream().anyMatch(this::hasProgress)
-                    || stored.parts().values().stream()
-                            .anyMatch(entry -> entry.writes().contains(topic));
+                    || stored.values().stream().anyMatch(entry -> entry.writes().contains(topic));
             if (!isExplained && cluster.logClient().hasRecords(topic)) {
                 entries.put(part.key(), entry(part).withShared(topic));
             }
@@ -313,11 +318,11 @@ final class Review {
 
     /** Returns the entry that an earlier start has stored under a key. */
     Optional<Provenance> stored(String key) {
-        return Optional.ofNullable(stored.parts().get(key));
+        return Optional.ofNullable(stored.get(key));
     }
 
     boolean hasStoredEntries() {
-        return !stored.parts().isEmpty();
+        return !stored.isEmpty();
     }
 
     /** Returns the parts that have an entry, but are no longer in the pipeline. */
@@ -373,7 +378,7 @@ final class Review {
     }
 
     private boolean isStored(Part part, Reason reason) {
-        Provenance before = stored.parts().get(part.key());
+        Provenance before = stored.get(part.key());
         return before != null && before.reasons().contains(reason);
     }
 
@@ -388,19 +393,19 @@ final class Review {
     }
 
     /** Returns what a start has to store. A sink that has changed may have another target, which it must not replace. */
-    ProvenanceLog.Entries changedEntries() {
+    Changes changedEntries() {
         Map<String, Provenance> changed = new TreeMap<>(entries);
-        changed.entrySet()
-                .removeIf(entry -> entry.getValue().equals(stored.parts().get(entry.getKey())));
-        Map<String, String> dropped = graph.parts().stream()
-                .filter(part -> stored.replacing().containsKey(part.key()) && !isReplacing(part))
-                .collect(Collectors.toMap(Part::key, part -> ""));
-        return new ProvenanceLog.Entries(changed, dropped);
+        changed.entrySet().removeAll(stored.entrySet());
+        Changes changes = new Changes().putAll(Provenance.TYPE, changed);
+        graph.parts().stream()
+                .filter(part -> replacing.containsKey(part.key()) && !isReplacing(part))
+                .forEach(part -> changes.delete(TargetReplacement.TYPE, part.key()));
+        return changes;
     }
 
     /** Returns true if a recalculation has left it to this version of a sink to replace its target. */
     boolean isReplacing(Part sink) {
-        return fingerprint(sink).equals(stored.replacing().get(sink.key()));
+        return new TargetReplacement.Due(fingerprint(sink)).equals(replacing.get(sink.key()));
     }
 
     /** Returns true if a recalculation has deleted results, and the targets of the sinks do not have the new ones yet. */
@@ -429,7 +434,7 @@ final class Review {
 
     /** Returns true if no start has recorded a part. */
     boolean isNew(Part part) {
-        return !stored.parts().containsKey(part.key());
+        return !stored.containsKey(part.key());
     }
 
     /** Returns the sources whose next rows are normal updates of a table, with the line that says so. */
@@ -507,7 +512,7 @@ final class Review {
 
     /** A sink that has yet to replace its target has no offsets, but the target has its old results. */
     boolean hasResults(Part part) {
-        return hasProgress(part) || stored.replacing().containsKey(part.key());
+        return hasProgress(part) || replacing.containsKey(part.key());
     }
 
     /** Returns what a sink needs to know to replace its target. */

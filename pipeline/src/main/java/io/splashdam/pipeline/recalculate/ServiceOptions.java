@@ -1,7 +1,8 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.definition.Part;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -13,22 +14,22 @@ import java.util.stream.Collectors;
  * @param fingerprints those of the parts, by their keys
  */
 record ServiceOptions(String options, Map<String, String> fingerprints) {
-    private static final String KEY = "replay/service-options";
+    private static final RecordType<ServiceOptions> TYPE = RecordType.of("service-options", ServiceOptions.class);
 
     static ServiceOptions of(String options, Review review) {
         return new ServiceOptions(
                 options, review.graph.parts().stream().collect(Collectors.toMap(Part::key, review::fingerprint)));
     }
 
-    boolean isRecorded(ProvenanceLog log) {
-        return log.value(KEY, ServiceOptions.class).filter(this::equals).isPresent();
+    boolean isRecorded(PipelineRecords records) {
+        return records.get(TYPE, RecordType.SINGLE).filter(this::equals).isPresent();
     }
 
-    void record(ProvenanceLog log) {
-        log.put(KEY, this);
+    void record(PipelineRecords records) {
+        records.put(TYPE, RecordType.SINGLE, this);
     }
 
-    static void forget(ProvenanceLog log) {
-        log.delete(KEY);
+    static void forget(PipelineRecords records) {
+        records.delete(TYPE, RecordType.SINGLE);
     }
 }

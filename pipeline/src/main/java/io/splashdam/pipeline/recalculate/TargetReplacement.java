@@ -1,20 +1,27 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.connector.Replacement;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.Changes;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.task.PendingReplacement;
-import java.util.Map;
 
 /** Implements {@link PendingReplacement} with the entry that a recalculation has left for a sink. Thread-safe. */
 final class TargetReplacement implements PendingReplacement {
-    private final ProvenanceLog provenanceLog;
+    /** Named {@code sink NAME}. */
+    static final RecordType<Due> TYPE = RecordType.of("replacement", Due.class);
+
+    /** Records that the version of a sink with this fingerprint has to replace its target. */
+    record Due(String fingerprint) {}
+
+    private final PipelineRecords records;
     private final String key;
     private final Replacement.Request request;
     private volatile boolean isReleased;
     private volatile boolean isDone;
 
-    TargetReplacement(ProvenanceLog provenanceLog, String key, Replacement.Request request) {
-        this.provenanceLog = provenanceLog;
+    TargetReplacement(PipelineRecords records, String key, Replacement.Request request) {
+        this.records = records;
         this.key = key;
         this.request = request;
     }
@@ -35,7 +42,7 @@ final class TargetReplacement implements PendingReplacement {
 
     @Override
     public boolean isDone() {
-        if (!isDone && !provenanceLog.read().replacing().containsKey(key)) {
+        if (!isDone && records.get(TYPE, key).isEmpty()) {
             isDone = true;
         }
         return isDone;
@@ -43,7 +50,7 @@ final class TargetReplacement implements PendingReplacement {
 
     @Override
     public void finish() {
-        provenanceLog.write(new ProvenanceLog.Entries(Map.of(), Map.of(key, "")));
+        records.write(new Changes().delete(TYPE, key));
         isDone = true;
     }
 }

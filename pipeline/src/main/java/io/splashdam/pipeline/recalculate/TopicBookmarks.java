@@ -21,8 +21,9 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
 
     @Override
     public Map<String, List<Long>> read() {
-        Map<String, List<Long>> all = new TreeMap<>(RunBoundaries.entriesOf(topic, log(), review.request.pipelineId()));
-        Boundary.read(review.provenanceLog)
+        Map<String, List<Long>> all =
+                new TreeMap<>(RunBoundaries.entriesOf(topic, log().topicId(topic), review.records));
+        Boundary.read(review.records)
                 .flatMap(boundary -> boundary.of(topic))
                 .ifPresent(offsets -> all.put(BOUNDARY, offsets));
         for (String id : applicationIds()) {
@@ -38,11 +39,11 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
 
     @Override
     public void write(Map<String, List<Long>> moved) {
-        RunBoundaries.move(moved, log(), review.request.pipelineId());
-        Boundary.read(review.provenanceLog)
+        RunBoundaries.move(moved, review.records);
+        Boundary.read(review.records)
                 .filter(any -> moved.containsKey(BOUNDARY))
                 .ifPresent(boundary -> boundary.with(topic, Objects.requireNonNull(moved.get(BOUNDARY)))
-                        .write(review.provenanceLog));
+                        .write(review.records));
         for (String id : applicationIds()) {
             List<Long> offsets = moved.get(keyOf(id));
             if (offsets != null) {

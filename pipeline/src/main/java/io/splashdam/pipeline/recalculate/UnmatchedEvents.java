@@ -2,6 +2,7 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.broker.console.StepReason;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.runtime.PipelineRun;
@@ -14,6 +15,11 @@ import java.util.Optional;
  * Used by one thread.
  */
 final class UnmatchedEvents {
+
+    /** Named by the topic of the table. */
+    private static final RecordType<Ends> TYPE = RecordType.of("unmatched", Ends.class);
+
+    private record Ends(List<Long> offsets) {}
 
     /** The tables whose entry stems from this run. */
     private final List<InputTopic> tables;
@@ -43,19 +49,15 @@ final class UnmatchedEvents {
 
     /** Returns the end offsets that a table had when the first event may have lacked a row, or nothing if none has. */
     static Optional<List<Long>> endsAtFirst(InputTopic table) {
-        return table.provenanceLog().value(key(table), Long[].class).map(List::of);
+        return table.records().get(TYPE, table.name()).map(Ends::offsets);
     }
 
     /** Called when the events are about to be joined again with the present rows. */
     static void forget(InputTopic table) {
-        table.provenanceLog().delete(key(table));
+        table.records().delete(TYPE, table.name());
     }
 
     private static void recordEnds(InputTopic table) {
-        table.provenanceLog().put(key(table), table.cluster().ends(table.name()));
-    }
-
-    private static String key(InputTopic table) {
-        return "unmatched/" + table.name();
+        table.records().put(TYPE, table.name(), new Ends(table.cluster().ends(table.name())));
     }
 }

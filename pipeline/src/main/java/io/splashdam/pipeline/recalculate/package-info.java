@@ -4,7 +4,7 @@
  *
  * <pre>
  *   Part: the present code ──┐                ┌─► warnings, summary, console
- *   ProvenanceLog ───────────┼─► Review ──────┼─► RecalculationPlan ─► Recalculator: a reset, and sinks that replace their targets
+ *   PipelineRecords ───────────┼─► Review ──────┼─► RecalculationPlan ─► Recalculator: a reset, and sinks that replace their targets
  *   sources: their files ────┘                └─► Acceptance
  * </pre>
  *

@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.reread;
 
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.task.TopicHistory;
 import io.splashdam.pipeline.task.TopicScan;
@@ -38,17 +38,17 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
     }
 
     Optional<RewriteProgress> progress() {
-        return provenanceLog().value(progressKey(), RewriteProgress.class);
+        return records().get(RewriteProgress.TYPE, progressName());
     }
 
     /** A topic that is created again has another id, and its history begins at 0. */
-    String progressKey() {
+    String progressName() {
         boolean exists = cluster.logClient().partitionCount(name) > 0;
-        return "rewrite/" + name + "/" + (exists ? cluster.logClient().topicId(name) : "");
+        return name + "/" + (exists ? cluster.logClient().topicId(name) : "");
     }
 
-    public ProvenanceLog provenanceLog() {
-        return new ProvenanceLog(cluster.logClient(), pipelineId);
+    public PipelineRecords records() {
+        return new PipelineRecords(cluster.logClient(), pipelineId);
     }
 
     /** Reads the whole history. Of an interrupted rewrite, it reads only the records with which that has begun, each of them once. */

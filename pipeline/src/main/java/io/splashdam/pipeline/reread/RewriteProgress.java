@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.reread;
 
+import io.splashdam.pipeline.records.RecordType;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +15,9 @@ import java.util.Map;
  * @param before what was true when the rewrite began
  */
 record RewriteProgress(Step step, List<Long> start, List<Long> ends, List<Long> next, Before before, SameRecords same) {
+
+    /** Named by {@link InputTopic#progressName}. */
+    static final RecordType<RewriteProgress> TYPE = RecordType.of("rewrite", RewriteProgress.class);
 
     /** Names the steps in their order. */
     enum Step {

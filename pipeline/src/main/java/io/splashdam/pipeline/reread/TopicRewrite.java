@@ -7,6 +7,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.reread.RewriteProgress.Before;
 import io.splashdam.pipeline.reread.RewriteProgress.Step;
 import io.splashdam.pipeline.task.ConnectRunner;
@@ -139,7 +140,7 @@ public final class TopicRewrite {
             hold.hold();
             for (OriginComparison each : sources) {
                 ConnectorDefinition source = each.source();
-                SourceOffsets.restart(logClient, topic.pipelineId(), source.name(), each.offsets(), false);
+                SourceOffsets.restart(topic.records(), source.name(), each.offsets(), false);
                 SourceConnector once = Objects.requireNonNull(source.source()).once();
                 runner.source(source.name(), topic.name(), once, source.settings());
                 rowMarks.ifPresent(marks -> hold.markWith(source.name(), () -> marks));
@@ -273,7 +274,7 @@ public final class TopicRewrite {
     }
 
     private void commit(RewriteProgress progress, OutputTransaction transaction) {
-        topic.provenanceLog().put(topic.progressKey(), progress, transaction);
+        topic.records().write(new Changes().put(RewriteProgress.TYPE, topic.progressName(), progress), transaction);
         transaction.commit();
     }
 
@@ -287,7 +288,7 @@ public final class TopicRewrite {
     }
 
     private RewriteProgress store(RewriteProgress progress) {
-        topic.provenanceLog().put(topic.progressKey(), progress);
+        topic.records().put(RewriteProgress.TYPE, topic.progressName(), progress);
         return progress;
     }
 

@@ -7,6 +7,7 @@ import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.UnknownApplication;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
@@ -94,7 +95,7 @@ public record Request(
 
     /** Reads what the returns to savepoints have withdrawn. */
     public Withdrawal withdrawal() {
-        return new Withdrawal(cluster.logClient(), pipelineId());
+        return new Withdrawal(new PipelineRecords(cluster.logClient(), pipelineId()));
     }
 
     /** Returns the id of the application with this name or id. */

@@ -8,7 +8,7 @@ import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.provenance.Provenance;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetState;
@@ -157,8 +157,9 @@ final class Reset {
 
     /** {@code splashdam run} treats a single application as a pipeline with the same id, and records its differences. */
     private void forgetDifferences() {
-        new ProvenanceLog(cluster.logClient(), request.pipelineId())
+        new PipelineRecords(cluster.logClient(), request.pipelineId())
                 .update(
+                        Provenance.TYPE,
                         scope.parts().stream().map(Part::key).toList(),
                         (key, entry) -> Provenance.of(Provenance.UNKNOWN, entry.writes()));
     }

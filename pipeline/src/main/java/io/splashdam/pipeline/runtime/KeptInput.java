@@ -6,7 +6,8 @@ import static io.splashdam.streams.engine.plan.EventTimeTopics.AFTER_MAX_MS;
 
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
@@ -27,12 +28,12 @@ import org.slf4j.LoggerFactory;
  */
 final class KeptInput {
     private static final Logger log = LoggerFactory.getLogger(KeptInput.class);
-    private static final String KEY = "input/topics";
+    private static final RecordType<Stored> TYPE = RecordType.of("kept-input", Stored.class);
 
     private final TopicRetention retention;
     private final @Nullable Duration limit;
     private final LogClient logClient;
-    private final ProvenanceLog provenanceLog;
+    private final PipelineRecords records;
     private Map<String, Created> created;
 
     /**
@@ -51,9 +52,8 @@ final class KeptInput {
         this.retention = new TopicRetention(parts);
         this.limit = limit;
         this.logClient = logClient;
-        this.provenanceLog = new ProvenanceLog(logClient, parts.id());
-        this.created =
-                provenanceLog.value(KEY, Stored.class).map(Stored::topics).orElse(Map.of());
+        this.records = new PipelineRecords(logClient, parts.id());
+        this.created = records.get(TYPE, RecordType.SINGLE).map(Stored::topics).orElse(Map.of());
     }
 
     Set<String> topics() {
@@ -159,7 +159,7 @@ final class KeptInput {
 
     private void store(Map<String, Created> next) {
         if (!next.equals(created)) {
-            provenanceLog.put(KEY, new Stored(next));
+            records.put(TYPE, RecordType.SINGLE, new Stored(next));
             created = next;
         }
     }

@@ -6,8 +6,8 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.pause.PausedParts;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
 import io.splashdam.pipeline.provenance.TargetOwner;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
@@ -213,7 +213,7 @@ public final class PipelineInstance implements AutoCloseable {
     }
 
     public TargetOwner targetOwner() {
-        return new TargetOwner(new ProvenanceLog(logClient, parts.id()));
+        return new TargetOwner(new PipelineRecords(logClient, parts.id()));
     }
 
     public PausedParts paused() {

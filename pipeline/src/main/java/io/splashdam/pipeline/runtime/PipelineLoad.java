@@ -7,11 +7,12 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.LoadLog;
-import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,20 +89,7 @@ final class PipelineLoad {
                 .filter(ConnectorDefinition::isSource)
                 .map(ConnectorDefinition::name)
                 .collect(Collectors.toSet());
-        try {
-            for (String removed :
-                    new LoadLog(logClient, parts.id()).endLoadsExcept(sources, System.currentTimeMillis())) {
-                log.warn(
-                        "Source {} was removed before it had finished its load. Windows no longer wait for the rest",
-                        removed);
-            }
-        } catch (LogAccessFailure e) {
-            // A pipeline without sources needs no permission for the topic of their offsets.
-            if (!sources.isEmpty() || LogAccessFailure.isTimeout(e)) {
-                throw e;
-            }
-            log.debug("The loads of earlier sources cannot be read", e);
-        }
+        SourceOffsets.endLoadsExcept(new PipelineRecords(logClient, parts.id()), sources);
     }
 
     /** Lets the sources of some topics copy their existing data. The applications stay paused. */

@@ -1,40 +1,41 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.task.SourceOffsets;
-import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.pipeline.records.Changes;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
+import io.splashdam.pipeline.records.RestoredTopic;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.time.ReplayTimes.Range;
 import io.splashdam.streams.engine.time.ReplayTimes.Rule;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the boundaries of {@link ReplayOrder} in {@code ID-connect-offsets}. Used by one thread at a time.
- *
- * <pre>
- *   key: TAB "order" TAB topic TAB id TAB rule TAB time    value: the start of the range in each partition, with commas
- *   key: TAB "order" TAB topic TAB id TAB "live"           value: the same for the records that arrived after the last start
- *   key: TAB "order" TAB TAB "applications"                value: the ids of the applications whose progress counts, with commas
- * </pre>
+ * Stores the boundaries of {@link ReplayOrder} among the {@link PipelineRecords}. Used by one thread at a time.
  */
 public final class RunBoundaries {
-    private static final String LIVE = "live";
-    private static final String READERS = SourceOffsets.ORDER_PREFIX + "\tapplications";
+    /** Named {@code TOPIC/ID/RULE/TIME}. */
+    private static final RecordType<Boundary> BOUNDARY = RecordType.of("run-boundary", Boundary.class);
+
+    /** Named {@code TOPIC/ID/live}. */
+    private static final RecordType<Live> LIVE = RecordType.of("run-live", Live.class);
+
+    private static final RecordType<Readers> READERS = RecordType.of("run-readers", Readers.class);
 
     private final LogClient logClient;
-    private final String pipelineId;
-    private final Map<String, String> entries = new HashMap<>();
-    private final Map<String, String> changes = new HashMap<>();
+    private final PipelineRecords records;
+    private final Map<String, Boundary> boundaries = new HashMap<>();
+    private final Map<String, Live> live = new HashMap<>();
+    private List<String> readers = List.of();
+    private Changes changes = new Changes();
 
     /**
      * Identifies the records of a topic.
@@ -47,7 +48,11 @@ public final class RunBoundaries {
         }
 
         private String prefix() {
-            return SourceOffsets.ORDER_PREFIX + topic + "\t" + id + "\t";
+            return topic + "/" + id + "/";
+        }
+
+        private String liveName() {
+            return prefix() + "live";
         }
     }
 
@@ -58,115 +63,129 @@ public final class RunBoundaries {
         }
     }
 
+    /** @param starts where the records begin that arrived after the last start, in each partition */
+    private record Live(List<Long> starts) {}
+
+    /** @param applicationIds the applications whose progress counts */
+    private record Readers(List<String> applicationIds) {}
+
     RunBoundaries(LogClient logClient, String pipelineId) {
         this.logClient = logClient;
-        this.pipelineId = pipelineId;
+        this.records = new PipelineRecords(logClient, pipelineId);
     }
 
-    /** Returns the offsets of all entries of a topic that is not derived, by their keys. */
-    public static Map<String, List<Long>> entriesOf(String topic, LogClient logClient, String pipelineId) {
-        String prefix = new Input(topic, List.of(topic), logClient.topicId(topic)).prefix();
-        return SourceOffsets.entries(logClient, pipelineId).entrySet().stream()
-                .filter(entry -> entry.getKey().startsWith(prefix))
-                .collect(Collectors.toMap(Map.Entry::getKey, entry -> parse(entry.getValue())));
+    /** Returns the offsets of all records of a topic that is not derived, by their names. */
+    public static Map<String, List<Long>> entriesOf(String topic, String topicId, PipelineRecords records) {
+        String prefix = new Input(topic, List.of(topic), topicId).prefix();
+        Snapshot stored = records.read();
+        Map<String, List<Long>> offsets = new HashMap<>();
+        stored.under(BOUNDARY, prefix).forEach((rest, boundary) -> offsets.put(prefix + rest, boundary.starts()));
+        stored.under(LIVE, prefix).forEach((rest, live) -> offsets.put(prefix + rest, live.starts()));
+        return offsets;
     }
 
-    /** Gives some of the {@link #entriesOf} a topic other offsets. Ignores all other keys. */
-    public static void move(Map<String, List<Long>> moved, LogClient logClient, String pipelineId) {
-        var boundaries = new RunBoundaries(logClient, pipelineId);
-        moved.forEach((key, starts) -> {
-            if (key.startsWith(SourceOffsets.ORDER_PREFIX)) {
-                boundaries.put(key, format(starts));
-            }
-        });
-        boundaries.write();
+    /** Gives some of the {@link #entriesOf} a topic other offsets. Ignores all other names. */
+    public static void move(Map<String, List<Long>> moved, PipelineRecords records) {
+        records.update(
+                BOUNDARY,
+                moved.keySet(),
+                (name, old) -> new Boundary(old.rule(), old.timeMs(), moved.getOrDefault(name, old.starts())));
+        records.update(LIVE, moved.keySet(), (name, old) -> new Live(moved.getOrDefault(name, old.starts())));
     }
 
     /** Reads the boundaries of some inputs. Those of a topic that has been emptied are deleted by the next {@link #write}. */
     void read(List<Input> inputs) {
-        Map<String, String> stored = SourceOffsets.entries(logClient, pipelineId);
-        entries.putIfAbsent(READERS, stored.getOrDefault(READERS, ""));
-        for (Input input : inputs) {
-            String ofTopic = SourceOffsets.ORDER_PREFIX + input.topic() + "\t";
-            boolean isRestored =
-                    input.origins().stream().allMatch(origin -> stored.containsKey("\t" + logClient.topicId(origin)));
-            stored.forEach((key, value) -> {
-                if (key.startsWith(input.prefix())) {
-                    entries.putIfAbsent(key, value);
-                } else if (key.startsWith(ofTopic)) {
-                    changes.put(key, "");
-                    if (isRestored) {
-                        put(input.prefix() + key.substring(key.indexOf('\t', ofTopic.length()) + 1), value);
-                    }
-                }
-            });
+        Snapshot stored = records.read();
+        if (readers.isEmpty()) {
+            readers = stored.get(READERS, RecordType.SINGLE)
+                    .map(Readers::applicationIds)
+                    .orElse(List.of());
         }
+        for (Input input : inputs) {
+            read(input, stored, BOUNDARY, boundaries);
+            read(input, stored, LIVE, live);
+        }
+    }
+
+    private <T> void read(Input input, Snapshot stored, RecordType<T> type, Map<String, T> known) {
+        boolean isRestored =
+                input.origins().stream().allMatch(origin -> RestoredTopic.isIn(stored, logClient.topicId(origin)));
+        stored.under(type, input.topic() + "/").forEach((idAndRest, value) -> {
+            String name = input.topic() + "/" + idAndRest;
+            if (name.startsWith(input.prefix())) {
+                known.putIfAbsent(name, value);
+            } else {
+                changes.delete(type, name);
+                if (isRestored) {
+                    put(type, known, input.prefix() + idAndRest.substring(idAndRest.indexOf('/') + 1), value);
+                }
+            }
+        });
     }
 
     /** Returns the boundaries of an input in the order of their times. */
     List<Boundary> of(Input input) {
-        List<Boundary> found = new ArrayList<>();
-        entries.forEach((key, starts) -> {
-            if (key.startsWith(input.prefix()) && !key.endsWith(LIVE)) {
-                String[] parts = key.substring(input.prefix().length()).split("\t", 2);
-                found.add(new Boundary(Rule.valueOf(parts[0]), Long.parseLong(parts[1]), parse(starts)));
-            }
-        });
-        found.sort(Comparator.comparingLong(Boundary::timeMs));
-        return found;
+        return boundaries.entrySet().stream()
+                .filter(each -> each.getKey().startsWith(input.prefix()))
+                .map(Map.Entry::getValue)
+                .sorted(Comparator.comparingLong(Boundary::timeMs))
+                .toList();
     }
 
     void add(Input input, Rule rule, long timeMs, List<Long> starts) {
-        put(input.prefix() + rule + "\t" + timeMs, format(starts));
+        put(BOUNDARY, boundaries, input.prefix() + rule + "/" + timeMs, new Boundary(rule, timeMs, starts));
     }
 
     /** Returns where the records begin that arrived after the last start, or null if that was not recorded. */
     @Nullable
     List<Long> live(Input input) {
-        String starts = entries.getOrDefault(input.prefix() + LIVE, "");
-        return starts.isEmpty() ? null : parse(starts);
+        Live found = live.get(input.liveName());
+        return found == null ? null : found.starts();
     }
 
-    /** An empty list deletes the entry. */
+    /** An empty list deletes the record. */
     void setLive(Input input, List<Long> starts) {
-        put(input.prefix() + LIVE, format(starts));
+        if (!starts.isEmpty()) {
+            put(LIVE, live, input.liveName(), new Live(starts));
+        } else if (live.remove(input.liveName()) != null) {
+            changes.delete(LIVE, input.liveName());
+        }
     }
 
     /** Returns the ids of the applications that {@link #setReaders} has recorded. */
     List<String> readers() {
-        String ids = entries.getOrDefault(READERS, "");
-        return ids.isEmpty() ? List.of() : List.of(ids.split(",", -1));
+        return readers;
     }
 
     void setReaders(List<String> applicationIds) {
-        put(READERS, String.join(",", applicationIds));
+        if (!applicationIds.equals(readers)) {
+            readers = applicationIds;
+            changes.put(READERS, RecordType.SINGLE, new Readers(applicationIds));
+        }
     }
 
-    private void put(String key, String value) {
-        if (!value.equals(Objects.requireNonNullElse(entries.put(key, value), ""))) {
-            changes.put(key, value);
+    private <T> void put(RecordType<T> type, Map<String, T> known, String name, T value) {
+        if (!value.equals(known.put(name, value))) {
+            changes.put(type, name, value);
         }
     }
 
     /** Writes what has changed. */
     void write() {
-        if (!changes.isEmpty()) {
-            CompactedTopic.write(
-                    logClient, pipelineId, SourceOffsets.topicOf(pipelineId), changes, System.currentTimeMillis());
-            changes.clear();
-        }
+        records.write(changes);
+        changes = new Changes();
     }
 
     /** Returns the ranges of each partition of some inputs. */
     Map<TopicPartition, ReplayTimes.Ranges> ranges(List<Input> inputs) {
         Map<TopicPartition, ReplayTimes.Ranges> all = new HashMap<>();
         for (Input input : inputs) {
-            List<Boundary> boundaries = of(input);
-            IntStream.range(0, boundaries.isEmpty() ? 0 : logClient.partitionCount(input.topic()))
+            List<Boundary> ofInput = of(input);
+            IntStream.range(0, ofInput.isEmpty() ? 0 : logClient.partitionCount(input.topic()))
                     .forEach(number -> all.put(
                             new TopicPartition(input.topic(), number),
                             new ReplayTimes.Ranges(
-                                    ranges(boundaries, input.isDerived() ? 0 : number), input.isDerived())));
+                                    ranges(ofInput, input.isDerived() ? 0 : number), input.isDerived())));
         }
         return all;
     }
@@ -182,13 +201,5 @@ public final class RunBoundaries {
             ranges.add(new Range(start, boundary.rule(), boundary.timeMs()));
         }
         return ranges;
-    }
-
-    private static List<Long> parse(String starts) {
-        return Arrays.stream(starts.split(",", -1)).map(Long::valueOf).toList();
-    }
-
-    private static String format(List<Long> starts) {
-        return starts.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

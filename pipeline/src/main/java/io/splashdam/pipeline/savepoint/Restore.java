@@ -11,7 +11,9 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.UnknownApplication;
 import io.splashdam.pipeline.provenance.Cause;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.provenance.Provenance;
+import io.splashdam.pipeline.records.Changes;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
@@ -22,9 +24,7 @@ import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.pipeline.task.Withdrawal.Return;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.input.InputRows;
-import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.ResetState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -368,12 +368,12 @@ final class Restore {
 
     /** An output that has been created again, as by a recalculation, lacks the results from before the savepoint. */
     private void restoreProvenance() {
-        var provenanceLog = new ProvenanceLog(cluster.logClient(), request.pipelineId());
-        provenanceLog.write(manifest.provenance());
+        var records = new PipelineRecords(cluster.logClient(), request.pipelineId());
+        records.write(new Changes().putAll(Provenance.TYPE, manifest.provenance()));
         var undone = new io.splashdam.pipeline.provenance.Reason(
                 Cause.STALE,
                 "its target still has results that a return to a savepoint has undone, unless they were removed");
-        provenanceLog.update(uncorrected, (key, entry) -> entry.with(undone));
+        records.update(Provenance.TYPE, uncorrected, (key, entry) -> entry.with(undone));
         for (String topic : changed.keySet()) {
             if (!isSameTopic(topic)) {
                 var reason = new io.splashdam.pipeline.provenance.Reason(
@@ -383,7 +383,7 @@ final class Restore {
                         .filter(part -> part.outputs().contains(topic))
                         .map(Part::key)
                         .toList();
-                provenanceLog.update(writers, (key, entry) -> entry.with(reason));
+                records.update(Provenance.TYPE, writers, (key, entry) -> entry.with(reason));
             }
         }
     }
@@ -398,8 +398,7 @@ final class Restore {
             ofPartition.add(new Return(isSameTopic ? output.end(number) : 0, undoneEnds.get(number), ends.get(number)));
             returns.add(ofPartition);
         }
-        String id = request.pipelineId();
-        var entries = Withdrawal.entries(cluster.logClient().topicId(topic), returns);
-        CompactedTopic.write(cluster.logClient(), id, ResetMarker.topicOf(id), entries, System.currentTimeMillis());
+        new PipelineRecords(cluster.logClient(), request.pipelineId())
+                .write(Withdrawal.replacing(cluster.logClient().topicId(topic), returns));
     }
 }

@@ -8,7 +8,7 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.UnknownApplication;
 import io.splashdam.pipeline.provenance.Provenance;
-import io.splashdam.pipeline.provenance.ProvenanceLog;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
@@ -72,7 +72,7 @@ final class Savepoint {
 
     private void saveProvenance(String pipelineId) {
         Map<String, Provenance> entries =
-                new ProvenanceLog(cluster.logClient(), pipelineId).read().parts();
+                new PipelineRecords(cluster.logClient(), pipelineId).read().all(Provenance.TYPE);
         entries.keySet()
                 .retainAll(
                         graph.parts(Part::isApplication).stream().map(Part::key).toList());

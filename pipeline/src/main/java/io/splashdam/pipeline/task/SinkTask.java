@@ -14,6 +14,7 @@ import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.provenance.TargetOwner;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.Election;
@@ -64,6 +65,7 @@ public final class SinkTask extends ConnectorTask {
     private final SinkConnector connector;
     private final String system;
     private final LogClient logClient;
+    private final PipelineRecords pipelineRecords;
     private final DeadLetters deadLetters;
     private final SinkDecoder decoder;
     private final RowOrderCheck rowOrder;
@@ -137,7 +139,8 @@ public final class SinkTask extends ConnectorTask {
         this.connector = connector;
         this.system = connector.system();
         this.logClient = logClient;
-        this.rowOrder = new RowOrderCheck(name, system, () -> new Withdrawal(logClient, applicationId));
+        this.pipelineRecords = new PipelineRecords(logClient, applicationId);
+        this.rowOrder = new RowOrderCheck(name, system, () -> new Withdrawal(pipelineRecords));
         this.deadLetters = new DeadLetters("sink", this);
         this.decoder = decoder;
         this.pending = new PendingRecords(settings.maxCommitBytes());
@@ -244,7 +247,8 @@ public final class SinkTask extends ConnectorTask {
         nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
         topicIds = topicIds();
         rowOrder.onOpen(partitions.size(), topicIds);
-        var offsets = new GroupOffsets(group, topics, logClient, opened, SourceOffsets.topicOf(applicationId));
+        pipelineRecords.create();
+        var offsets = new GroupOffsets(group, topics, logClient, opened, pipelineRecords.topic());
         SinkProgress checked = new SinkProgress(group, offsets, logClient);
         progress = checked;
         RecordSource source = logClient.committedSource(this::missedUnlessSkipped);
@@ -501,7 +505,7 @@ public final class SinkTask extends ConnectorTask {
 
     private Withdrawal withdrawal() {
         if (withdrawal == null) {
-            withdrawal = new Withdrawal(logClient, applicationId);
+            withdrawal = new Withdrawal(pipelineRecords);
         }
         return withdrawal;
     }

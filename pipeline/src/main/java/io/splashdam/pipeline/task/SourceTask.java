@@ -6,9 +6,9 @@ import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.Election;
-import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
@@ -47,6 +47,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private final SourceConnector connector;
     private final String system;
     private final LogClient logClient;
+    private final PipelineRecords pipelineRecords;
     private final SourceOffsets offsets;
     private final SourceLoads loads;
     private final DeadLetters deadLetters;
@@ -90,7 +91,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         this.connector = connector.withHistory(new TopicHistory(logClient, topic, name));
         this.system = connector.system();
         this.logClient = logClient;
-        this.offsets = new SourceOffsets(applicationId, name);
+        this.pipelineRecords = new PipelineRecords(logClient, applicationId);
+        this.offsets = new SourceOffsets(pipelineRecords, name);
         this.loads = new SourceLoads(applicationId, name, clock);
         this.deadLetters = new DeadLetters("source", this);
         this.reception = connector
@@ -127,7 +129,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     @Override
     void open() throws IOException {
         clearPending();
-        SourceOffsets.createTopic(logClient, applicationId);
+        pipelineRecords.create();
         Map<String, String> topicConfig = new HashMap<>(connector.topicDefaults());
         topicConfig.putAll(settings.topicConfig());
         logClient.createTopicIfAbsent(topic, settings.topicPartitions(), EventTimeTopics.settings(topicConfig));
@@ -142,8 +144,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         transaction = opened;
         opened.open();
         // Read the offsets after the transaction is open: from then on, no other instance can change them.
-        Map<String, String> committed = offsets.read(logClient, this::shouldRun, clock.millis());
-        if (reception == null && committed.isEmpty() && logClient.hasRecords(topic)) {
+        Map<String, String> committed = offsets.read(this::shouldRun, clock.millis());
+        if (reception == null && !offsets.hasPosition(committed) && logClient.hasRecords(topic)) {
             log.warn(
                     "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
                             + " or its pipeline was renamed, the topic gets its records twice; in that case use"
@@ -232,11 +234,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         }
         OutputTransaction current = transaction();
         Map<String, String> advanced = offsets.advanced();
-        offsets.write(current, clock.millis());
-        LoadState load = loads.commit();
-        if (load != null) {
-            offsets.writeLoad(current, load, clock.millis());
-        }
+        offsets.write(current, loads.commit());
         current.commit();
         show(advanced);
         records.add(pendingRecords);

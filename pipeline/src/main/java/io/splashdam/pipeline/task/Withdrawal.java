@@ -3,14 +3,13 @@ package io.splashdam.pipeline.task;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
-import java.util.Arrays;
+import io.splashdam.pipeline.records.Changes;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
@@ -18,17 +17,15 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the records that returns to savepoints have withdrawn, and the tombstones of these returns (ADR 187). The
- * offsets are in the topic of the pipeline's {@link ResetMarker}. Immutable.
- *
- * <pre>
- *   key: returns/TOPIC_ID/PARTITION    value: FROM:UNDONE_END:END for each {@link Return}, with blanks between
- * </pre>
+ * Identifies the records that returns to savepoints have withdrawn, and the tombstones of these returns (ADR 187). Immutable.
  */
 public final class Withdrawal {
     private static final String HEADER = "splashdam.withdrawn";
 
-    private final Map<String, String> entries;
+    /** Named {@code TOPIC_ID/PARTITION}. */
+    private static final RecordType<Returns> TYPE = RecordType.of("returns", Returns.class);
+
+    private final Map<String, Returns> entries;
 
     /**
      * Describes a return in one partition. The names are part of the format of a savepoint.
@@ -37,31 +34,23 @@ public final class Withdrawal {
      * @param undoneEnd the offset after the undone results. Corrections and copies of unread records follow them
      * @param end the offset of the first new result
      */
-    public record Return(long from, long undoneEnd, long end) {
-        private static Return parse(String text) {
-            String[] offsets = text.split(":", -1);
-            return new Return(Long.parseLong(offsets[0]), Long.parseLong(offsets[1]), Long.parseLong(offsets[2]));
-        }
+    public record Return(long from, long undoneEnd, long end) {}
 
-        private String encode() {
-            return from + ":" + undoneEnd + ":" + end;
-        }
-    }
+    /** Holds the returns that are in effect for one partition, with the oldest one first. */
+    private record Returns(List<Return> all) {}
 
     /** Reads the returns of a pipeline from the log. */
-    public Withdrawal(LogClient logClient, String pipelineId) {
-        this.entries = ResetMarker.read(logClient, pipelineId);
+    public Withdrawal(PipelineRecords records) {
+        this.entries = records.read().all(TYPE);
     }
 
-    /** Returns the entries that replace the returns of each partition of a topic. */
-    public static Map<String, String> entries(String topicId, List<List<Return>> returns) {
-        Map<String, String> entries = new HashMap<>();
+    /** Returns the changes that replace the returns of each partition of a topic. */
+    public static Changes replacing(String topicId, List<List<Return>> returns) {
+        Changes changes = new Changes();
         for (int partition = 0; partition < returns.size(); partition++) {
-            entries.put(
-                    key(topicId, partition),
-                    returns.get(partition).stream().map(Return::encode).collect(Collectors.joining(" ")));
+            changes.put(TYPE, name(topicId, partition), new Returns(returns.get(partition)));
         }
-        return entries;
+        return changes;
     }
 
     /** Returns the returns that are in effect for each partition of a topic, with the oldest one first. */
@@ -72,9 +61,7 @@ public final class Withdrawal {
     }
 
     private Stream<Return> returnsIn(String topicId, int partition) {
-        return Stream.ofNullable(entries.get(key(topicId, partition)))
-                .flatMap(text -> Arrays.stream(text.split(" ")))
-                .map(Return::parse);
+        return Stream.ofNullable(entries.get(name(topicId, partition))).flatMap(returns -> returns.all().stream());
     }
 
     /**
@@ -125,7 +112,7 @@ public final class Withdrawal {
                         .anyMatch(each -> record.offset() >= each.from && record.offset() < each.undoneEnd);
     }
 
-    private static String key(String topicId, int partition) {
-        return "returns/" + topicId + "/" + partition;
+    private static String name(String topicId, int partition) {
+        return topicId + "/" + partition;
     }
 }

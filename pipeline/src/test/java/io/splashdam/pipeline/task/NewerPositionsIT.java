@@ -3,6 +3,8 @@ package io.splashdam.pipeline.task;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.GroupOffsets;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** A task reads its positions before it opens its source or sink. */
 class NewerPositionsIT {
-    private static final String[] REFUSAL = {"format version 4", "reads up to 3", "use the newer version"};
+    private static final String[] REFUSAL = {"format version 5", "reads up to 4", "use the newer version"};
 
     private final Splashdam broker = Splashdam.inMemory();
     private final LogClient log = Embedded.on(broker).unwrap(LogClient.class);
@@ -33,13 +35,14 @@ class NewerPositionsIT {
 
     @Test
     void sourceRefusesThem() throws Exception {
-        SourceOffsets.createTopic(log, "app");
+        var records = new PipelineRecords(log, "app");
+        records.create();
         try (var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>(SourceOffsets.topicOf("app"), "@format", "4"))
+            producer.send(new ProducerRecord<>(records.topic(), RecordType.PROGRESS, "@format", "5"))
                     .get();
         }
 
-        assertThatThrownBy(() -> new SourceOffsets("app", "in").read(log, () -> true, 0))
+        assertThatThrownBy(() -> new SourceOffsets(records, "in").read(() -> true, 0))
                 .hasMessageContainingAll(REFUSAL);
     }
 
@@ -47,7 +50,7 @@ class NewerPositionsIT {
     void sinkRefusesThem() throws Exception {
         broker.client().createTopic("orders", 1, Map.of());
         var offset =
-                new OffsetAndMetadata(0, CommitMetadata.NONE.with("@format", 4).encode());
+                new OffsetAndMetadata(0, CommitMetadata.NONE.with("@format", 5).encode());
         try (Admin admin = Admin.create(client)) {
             admin.alterConsumerGroupOffsets("app-out", Map.of(new TopicPartition("orders", 0), offset))
                     .all()

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -19,17 +20,18 @@ class SourceOffsetsIT {
     void anOpenTransactionOfAnotherConnectorDoesNotHideOffsets() throws Exception {
         try (Splashdam broker = Splashdam.inMemory()) {
             LogClient log = KafkaCluster.at(broker.listen(0), Map.of());
-            SourceOffsets.createTopic(log, "app");
+            var records = new PipelineRecords(log, "app");
+            records.create();
             try (OutputTransaction other = write(log, "other")) {
-                await().until(() -> Broker.of(broker).client().highWatermark(SourceOffsets.topicOf("app"), 0) > 0);
+                await().until(() -> Broker.of(broker).client().highWatermark(records.topic(), 0) > 0);
                 try (OutputTransaction own = write(log, "own")) {
                     own.commit();
                 }
-                SourceOffsets offsets = new SourceOffsets("app", "own");
+                SourceOffsets offsets = new SourceOffsets(records, "own");
 
-                assertThatThrownBy(() -> offsets.read(log, () -> false, 0)).isInstanceOf(RetriableFailure.class);
+                assertThatThrownBy(() -> offsets.read(() -> false, 0)).isInstanceOf(RetriableFailure.class);
                 other.abort();
-                assertThat(offsets.read(log, () -> true, 0)).isEqualTo(Map.of("file", "7"));
+                assertThat(offsets.read(() -> true, 0)).isEqualTo(Map.of("file", "7"));
             } finally {
                 log.close();
             }
@@ -39,9 +41,9 @@ class SourceOffsetsIT {
     private static OutputTransaction write(LogClient log, String connector) {
         OutputTransaction transaction = log.transaction("app", connector, ProcessingGuarantee.EXACTLY_ONCE);
         transaction.open();
-        SourceOffsets offsets = new SourceOffsets("app", connector);
+        SourceOffsets offsets = new SourceOffsets(new PipelineRecords(log, "app"), connector);
         offsets.put("file", "7");
-        offsets.write(transaction, 0);
+        offsets.write(transaction, null);
         return transaction;
     }
 }

@@ -264,7 +264,10 @@ public final class LogAppender {
 
     /** Returns whether a compacted topic is only read to restore state. The readers of other topics may want each update. */
     private static boolean holdsState(String topic) {
-        return topic.startsWith("__") || topic.endsWith("-changelog") || topic.endsWith("-offsets");
+        return topic.startsWith("__")
+                || topic.endsWith("-changelog")
+                || topic.endsWith("-offsets")
+                || topic.endsWith("-splashdam-records");
     }
 
     /** Loads the transaction index before the write. A failure after it would leave batches beyond the log end. */

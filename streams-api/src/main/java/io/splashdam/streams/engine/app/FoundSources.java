@@ -4,14 +4,13 @@ import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.dsl.UserChoices;
-import io.splashdam.streams.engine.log.KnownPartitions;
+import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.processor.TimestampExtractor;
 import java.util.HashMap;
@@ -103,11 +102,10 @@ public final class FoundSources {
     /** Returns true for the topics that no pattern of an application matches: its own, and the metadata of all pipelines. */
     public static boolean isInternal(String applicationId, String topic) {
         return topic.endsWith(StoreDefinitions.topic(""))
-                || (topic.endsWith(KnownPartitions.CONNECTOR_TOPIC_SUFFIX) && !Profile.isKafkaStreams())
+                || topic.endsWith(CompactedTopic.PIPELINE_SUFFIX)
                 || topic.equals(ApplicationsTopic.NAME)
                 || topic.endsWith(ResetMarker.SUFFIX)
                 || topic.endsWith(ResetMarker.RESCALE_SUFFIX)
-                || topic.endsWith(ResetMarker.PROVENANCE_SUFFIX)
                 || topic.endsWith(ProgressTopic.SUFFIX)
                 || (topic.startsWith(applicationId + "-")
                         && (topic.endsWith("-changelog")

@@ -13,6 +13,9 @@ import java.util.Map;
 
 /** Reads and writes a small compacted topic with one partition, whose keys and values are text. */
 public final class CompactedTopic {
+    /** Follows the id of a pipeline in the name of the topic with its own records. The engine uses only partition 0 of it (ADR 222). */
+    public static final String PIPELINE_SUFFIX = "-splashdam-records";
+
     private CompactedTopic() {}
 
     /**

@@ -29,9 +29,6 @@ public final class KnownPartitions {
     /** Begins the keys of the records. */
     public static final String PREFIX = "@offset ";
 
-    /** Follows the application id in the name of the topic that connectors use. */
-    public static final String CONNECTOR_TOPIC_SUFFIX = "-connect-offsets";
-
     private static final Logger log = LoggerFactory.getLogger(KnownPartitions.class);
 
     private final LogClient logClient;
@@ -67,7 +64,7 @@ public final class KnownPartitions {
         String presentId = logClient.topicId(name);
         List<Reader> readers = new ArrayList<>();
         for (String topic : logClient.topics()) {
-            if (topic.endsWith(EngineConfig.definitionsTopic("")) || topic.endsWith(CONNECTOR_TOPIC_SUFFIX)) {
+            if (topic.endsWith(EngineConfig.definitionsTopic("")) || topic.endsWith(CompactedTopic.PIPELINE_SUFFIX)) {
                 CompactedTopic.read(logClient, topic).forEach((key, topicId) -> {
                     Matcher entry = ofTopic.matcher(key);
                     if (entry.matches() && !topicId.equals(presentId)) {

@@ -6,14 +6,13 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.time.Load;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Follows the loads that the sources of one pipeline record in {@code ID-connect-offsets}. Used by one thread at a time. */
+/** Follows the loads that the sources of one pipeline record in {@code ID-splashdam-records}. Used by one thread at a time. */
 public final class LoadLog {
     private final LogClient logClient;
-    private final String pipeline;
+
     private final TopicPartition partition;
     private final Map<String, LoadState> bySource = new HashMap<>();
     private long nextOffset;
@@ -23,8 +22,8 @@ public final class LoadLog {
 
     public LoadLog(LogClient logClient, String pipeline) {
         this.logClient = logClient;
-        this.pipeline = pipeline;
-        this.partition = new TopicPartition(pipeline + KnownPartitions.CONNECTOR_TOPIC_SUFFIX, 0);
+
+        this.partition = new TopicPartition(pipeline + CompactedTopic.PIPELINE_SUFFIX, 0);
     }
 
     /** Reads the entries that have been committed since the last call. The topic need not exist. */
@@ -62,25 +61,6 @@ public final class LoadLog {
     /** Returns true if the latest load of a source has records, but no end. */
     public boolean isOpen(String source) {
         return bySource.getOrDefault(source, LoadState.NONE).isOpen();
-    }
-
-    /**
-     * Records the end of the open loads whose sources the pipeline no longer has. Their readers would otherwise wait forever.
-     *
-     * @param sources the names of the present sources
-     * @return the names of the sources whose loads have ended now
-     */
-    public List<String> endLoadsExcept(Set<String> sources, long nowMs) {
-        refresh();
-        List<String> removed = bySource.keySet().stream()
-                .filter(source -> isOpen(source) && !sources.contains(source))
-                .toList();
-        for (String source : removed) {
-            String ended = bySource.getOrDefault(source, LoadState.NONE).ended().text();
-            CompactedTopic.write(
-                    logClient, pipeline, partition.topic(), Map.of(LoadState.KEY_PREFIX + source, ended), nowMs);
-        }
-        return removed;
     }
 
     /**

@@ -8,10 +8,10 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the latest load of a source. Each transaction of the load writes it to {@code ID-connect-offsets} (ADR 177).
+ * Describes the latest load of a source. Each transaction of the load writes it to {@code ID-splashdam-records} (ADR 177).
  *
  * <pre>
- *   key: TAB "load" TAB connector      value: number SPACE transactions SPACE ("open" | "ended")
+ *   key: load/SOURCE      value: number SPACE transactions SPACE ("open" | "ended")
  * </pre>
  *
  * @param transactions the number of transactions so far, which shows that the load makes progress
@@ -20,8 +20,11 @@ public record LoadState(long number, long transactions, boolean isOpen) {
     /** The state of a source that has never had a load. */
     public static final LoadState NONE = new LoadState(0, 0, false);
 
+    /** The type of these records. */
+    public static final String TYPE = "load";
+
     /** Precedes the name of the source in a key. */
-    public static final String KEY_PREFIX = "\tload\t";
+    public static final String KEY_PREFIX = TYPE + "/";
 
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18}) (open|ended)");
 

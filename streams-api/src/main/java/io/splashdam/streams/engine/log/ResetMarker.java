@@ -21,9 +21,6 @@ public final class ResetMarker {
     /** The same for the topic in which a rescale collects the new state. */
     public static final String RESCALE_SUFFIX = "-splashdam-rescale";
 
-    /** The same for the topic in which a pipeline records what its results come from. */
-    public static final String PROVENANCE_SUFFIX = "-splashdam-provenance";
-
     /** The key of the progress. */
     public static final String KEY = "state";
 

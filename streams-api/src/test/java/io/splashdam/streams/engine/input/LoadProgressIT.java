@@ -58,7 +58,7 @@ class LoadProgressIT {
         assertThat(isAwaitedAt(1)).isTrue();
 
         CompactedTopic.write(
-                logClient, "revenue", "revenue-connect-offsets", Map.of(LoadState.KEY_PREFIX + "orders", ""), 0);
+                logClient, "revenue", "revenue-splashdam-records", Map.of(LoadState.KEY_PREFIX + "orders", ""), 0);
 
         assertThat(isAwaitedAt(2)).isFalse();
     }
@@ -70,7 +70,7 @@ class LoadProgressIT {
 
     private void record(LoadState state) {
         Map<String, String> entry = Map.of(LoadState.KEY_PREFIX + "orders", state.text());
-        CompactedTopic.write(logClient, "revenue", "revenue-connect-offsets", entry, 0);
+        CompactedTopic.write(logClient, "revenue", "revenue-splashdam-records", entry, 0);
     }
 
     /** The first poll begins a read, and the second takes its result. */

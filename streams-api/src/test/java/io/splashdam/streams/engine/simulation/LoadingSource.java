@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CompactedTopic;
-import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.time.InputWait;
@@ -24,7 +23,7 @@ import java.util.Set;
  */
 final class LoadingSource implements Disruption {
     private static final Load.Origin ORIGIN = new Load.Origin("files", "source");
-    private static final String OFFSETS = ORIGIN.pipeline() + KnownPartitions.CONNECTOR_TOPIC_SUFFIX;
+    private static final String OFFSETS = ORIGIN.pipeline() + CompactedTopic.PIPELINE_SUFFIX;
 
     private static final int MAX_PAUSE_STEPS = 80;
 

@@ -1,0 +1,15 @@
+/**
+ * Stores the records that a pipeline keeps for itself, in the topic {@code ID-splashdam-records} (ADR 222). A feature declares a
+ * {@link io.splashdam.pipeline.records.RecordType} beside its Java record, and knows nothing of keys, formats or the topic.
+ *
+ * <pre>
+ *   sources, in their transactions ─► Changes ─► PipelineRecords ─► partition 0 ─► Snapshot; the engine follows the loads
+ *   starts, commands and users     ─► Changes ─► PipelineRecords ─► partition 1 ─► Snapshot
+ * </pre>
+ *
+ * <p>The package has no threads.
+ */
+@NullMarked
+package io.splashdam.pipeline.records;
+
+import org.jspecify.annotations.NullMarked;
