@@ -2,25 +2,18 @@ package io.splashdam.pipeline;
 
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.definition.PartGraph;
-import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineFile;
 import io.splashdam.pipeline.definition.PipelinePicture;
-import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.lifecycle.PipelineRun;
 import io.splashdam.pipeline.pause.PausedParts;
-import io.splashdam.pipeline.recalculate.CheckedRun;
 import io.splashdam.pipeline.recalculate.Choices;
 import io.splashdam.pipeline.reset.Operation;
-import io.splashdam.pipeline.runtime.Launcher;
-import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.Failures;
 import io.splashdam.pipeline.savepoint.RescaleOperation;
 import io.splashdam.pipeline.savepoint.RollbackOperation;
 import io.splashdam.pipeline.savepoint.SavepointOperation;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.LogConnection;
-import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.Topology;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -59,21 +52,11 @@ public final class Pipeline implements AutoCloseable {
 
     private final PartGraph parts;
 
-    private final CheckedRun run;
+    private final PipelineRun run;
 
-    /** Wraps an application that otherwise runs alone, for example to recalculate or rescale it. It closes the connection. */
-    public Pipeline(Topology topology, StreamsConfig config, LogConnection connection) {
-        this(definition(new PipelineApplication(config.applicationId(), config, topology)), connection);
-    }
-
-    Pipeline(PipelineDefinition definition, LogConnection connection) {
-        this.parts = definition.graph();
-        this.run = new CheckedRun(() -> new PipelineRun(definition, connection, Launcher.NONE));
-    }
-
-    private static PipelineDefinition definition(PipelineApplication app) {
-        var parts = new PartGraph(app.name(), List.of(app), List.of());
-        return new PipelineDefinition(PipelineSettings.of(Map.of("console", "off"), true), parts);
+    Pipeline(PipelineRun run) {
+        this.parts = run.instance().definition().graph();
+        this.run = run;
     }
 
     /** Returns an empty builder. Progress and state are stored under the id, so it must be the same in each run. */
@@ -103,7 +86,7 @@ public final class Pipeline implements AutoCloseable {
      * @throws PipelineException if there is no plan, for example because an input topic is missing
      */
     public PipelinePlan plan() {
-        return run.plan();
+        return run.whileStopped(run.checks()::plan);
     }
 
     /**
@@ -119,7 +102,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Like {@link #run()}, with options. */
     public PipelineSummary run(RunOptions options) throws InterruptedException {
-        return run.runToEnd(options.closesWindows);
+        return run.run(options.closesWindows);
     }
 
     /**
@@ -134,9 +117,8 @@ public final class Pipeline implements AutoCloseable {
      */
     public void serve() {
         try {
-            run.start();
+            run.serve();
         } catch (InterruptedException e) {
-            close();
             Thread.currentThread().interrupt();
             throw new PipelineException(Reason.STOPPED, "The start of " + parts.id() + " was interrupted", e);
         }
@@ -149,7 +131,7 @@ public final class Pipeline implements AutoCloseable {
      * @throws PipelineException if a part has failed, or is {@linkplain #paused paused} until a user acts
      */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
-        return run.run().awaitCaughtUp(timeout);
+        return run.awaitCaughtUp(timeout);
     }
 
     /**
@@ -158,7 +140,7 @@ public final class Pipeline implements AutoCloseable {
      * @throws PipelineException if the log, the state directory or the heap has failed. The pipeline is closed first
      */
     public void awaitTermination() throws InterruptedException {
-        run.run().awaitTermination();
+        run.awaitTermination();
     }
 
     /** Returns the parts in this process that a bad record or an exception has paused since {@link #serve}. */
@@ -194,40 +176,41 @@ public final class Pipeline implements AutoCloseable {
         try {
             return pausedParts().skip(part.name(), part.record());
         } catch (RuntimeException e) {
-            throw PipelineRun.failure(e);
+            throw Failures.convert(e);
         }
     }
 
     private PausedParts pausedParts() {
-        return run.run().instance().paused();
+        return run.instance().paused();
     }
 
     /** Returns the application with this name or id, for example for queries, or throws a {@link PipelineException}. */
     public KafkaStreams app(String name) {
-        return apps().get(parts.indexOf(name));
+        return run.instance().app(name).streams();
     }
 
     /** Returns the only application, or throws an {@link IllegalStateException}. */
     public KafkaStreams app() {
-        if (apps().size() != 1) {
+        if (parts.applications().size() != 1) {
             throw new IllegalStateException(
                     "Expected one application, but found " + parts.applications() + "; use app(name)");
         }
-        return apps().get(0);
+        return run.instance().apps().get(0).streams();
     }
 
-    private List<KafkaStreams> apps() {
-        return run.run().instance().apps();
-    }
-
-    /** Returns the runner of the connectors, which can pause and restart them. */
-    public ConnectRunner connectors() {
-        return run.run().instance().connectors();
+    /** Lets tests reach the connectors. */
+    ConnectRunner connectors() {
+        return run.instance().connectors();
     }
 
     /** Returns the status of each connector. */
     public List<ConnectorStatus> status() {
         return connectors().status();
+    }
+
+    /** Returns the status of a connector that has started, or throws an {@link IllegalArgumentException}. */
+    public ConnectorStatus status(String connector) {
+        return connectors().status(connector);
     }
 
     /** Returns what the pipeline has done so far, also after it has been closed. */
@@ -251,8 +234,8 @@ public final class Pipeline implements AutoCloseable {
 
     /** Like {@link #recalculate()}, with options. */
     public Recalculation recalculate(RecalculateOptions options) {
-        return run.recalculate(
-                new Choices(options.allowed, options.reread, options.resent, Set.of(), options.includesAll));
+        var choices = new Choices(options.allowed, options.reread, options.resent, Set.of(), options.includesAll);
+        return run.whileStopped(instance -> run.checks().recalculate(instance, choices));
     }
 
     /**
@@ -263,7 +246,7 @@ public final class Pipeline implements AutoCloseable {
      * @throws PipelineException if the source of an edited file is running, or a recalculation has not finished
      */
     public List<Difference> accept() {
-        return run.accept();
+        return run.whileStopped(run.checks()::accept);
     }
 
     /**
@@ -316,7 +299,8 @@ public final class Pipeline implements AutoCloseable {
 
     private ResetReport whileStopped(Operation operation, SharedOptions options) {
         Consumer<String> receiver = options.progress;
-        ResetReport report = operation.onPipeline(run.run(), options.timeout, receiver == null ? log::info : receiver);
+        ResetReport report = run.whileStopped(
+                instance -> operation.onPipeline(instance, options.timeout, receiver == null ? log::info : receiver));
         if (receiver == null && !operation.isDryRun()) {
             // A note can say that results are lost, and a program may never read the report.
             report.notes().forEach(log::warn);

@@ -10,6 +10,8 @@ import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.pipeline.definition.RecalculationKeys;
 import io.splashdam.pipeline.fingerprint.CodeFingerprint;
+import io.splashdam.pipeline.lifecycle.PipelineRun;
+import io.splashdam.pipeline.runtime.RunSignals;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
@@ -24,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +42,22 @@ public final class PipelineBuilder {
     private final Map<String, Object> objects = new LinkedHashMap<>();
     private final List<ConnectorDefinition> connectors = new ArrayList<>();
     private boolean hasConnectors = true;
+
+    private @Nullable Service service;
+
+    /** Starts what a program offers beside its pipeline, such as an HTTP API that queries the stores. */
+    @FunctionalInterface
+    public interface Service {
+        /**
+         * Starts the service, and returns without waiting for its end.
+         *
+         * @param pipeline is running, and its stores can be queried
+         * @return what is closed before the pipeline stops, or null
+         * @throws Exception stops the pipeline, and is reported as its failure
+         */
+        @Nullable
+        AutoCloseable start(Pipeline pipeline) throws Exception;
+    }
 
     PipelineBuilder(Map<String, String> initial) {
         keys.putAll(initial);
@@ -184,6 +203,23 @@ public final class PipelineBuilder {
         return set(RecalculationKeys.VERSION, text);
     }
 
+    /**
+     * Sets code that is called when the command {@code serve} or {@link Pipeline#serve} has started the pipeline. The other commands
+     * do not call it.
+     *
+     * <pre>{@code
+     * .whileServing(pipeline -> {
+     *     HttpServer api = startApi(pipeline.app("sums"));
+     *     return () -> api.stop(0);
+     * })
+     * .main(args);
+     * }</pre>
+     */
+    public PipelineBuilder whileServing(Service service) {
+        this.service = Objects.requireNonNull(service);
+        return this;
+    }
+
     /** Leaves out all sources and sinks, so that a test can write and read their topics. A start creates the topics. */
     public PipelineBuilder withoutConnectors() {
         hasConnectors = false;
@@ -217,12 +253,16 @@ public final class PipelineBuilder {
     }
 
     private Program program(Class<?> caller) {
-        return new Program(caller, Map.copyOf(keys), (all, settings) -> {
-            // A value on the command line replaces the object.
-            Map<String, Object> kept = new LinkedHashMap<>(objects);
-            kept.keySet().removeIf(key -> !Objects.equals(keys.get(key), all.get(key)));
-            return define(settings, kept);
-        });
+        return new Program(
+                caller,
+                Map.copyOf(keys),
+                (all, settings) -> {
+                    // A value on the command line replaces the object.
+                    Map<String, Object> kept = new LinkedHashMap<>(objects);
+                    kept.keySet().removeIf(key -> !Objects.equals(keys.get(key), all.get(key)));
+                    return define(settings, kept);
+                },
+                this::addService);
     }
 
     /**
@@ -238,7 +278,17 @@ public final class PipelineBuilder {
         own.keySet().stream()
                 .filter(key -> key.matches("listen|schemas|broker\\..*"))
                 .forEach(key -> log.warn("{} has no effect, because the program has opened the broker", key));
-        return new Pipeline(define(PipelineSettings.of(own, hasConnectors), objects), connection);
+        var run =
+                new PipelineRun(define(PipelineSettings.of(own, hasConnectors), objects), connection, new RunSignals());
+        addService(run);
+        return new Pipeline(run);
+    }
+
+    private void addService(PipelineRun run) {
+        Service code = service;
+        if (code != null) {
+            run.whileServing(() -> code.start(new Pipeline(run)));
+        }
     }
 
     private PipelineDefinition define(PipelineSettings settings, Map<String, Object> values) {

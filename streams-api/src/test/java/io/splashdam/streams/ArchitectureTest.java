@@ -146,7 +146,8 @@ class ArchitectureTest {
             .resideOutsideOfPackages(
                     ROOT + "engine.plan", ROOT + "engine.time", ROOT + "engine.topology", ROOT + "engine.changes")
             .and()
-            .haveNameNotMatching(".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks|TopologyOutline)")
+            .haveNameNotMatching(
+                    ".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks|SubTopologyOrder|TopologyOutline)")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(Upstream.class, Reachable.class);

@@ -7,7 +7,6 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.runtime.PluginRunner;
-import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.ConnectorSites;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the plugins of a pipeline in a worker of Kafka Connect, for the command and for programs. */
@@ -26,8 +26,12 @@ public final class PipelinePlugins implements PluginRunner {
     private volatile Runnable stopPushing = () -> {};
 
     @Override
-    public CompletableFuture<String> open(PipelineDefinition definition, LogClient connection, ConnectRunner own) {
-        others = own.unwrap(ConnectorSites.class);
+    public CompletableFuture<String> open(
+            PipelineDefinition definition,
+            LogClient connection,
+            ConnectorSites sites,
+            Consumer<PipelineException> onFailure) {
+        others = sites;
         try {
             WorkerSettings settings = WorkerSettings.ofPipeline(
                             definition.id(), definition.settings().worker())
@@ -39,6 +43,7 @@ public final class PipelinePlugins implements PluginRunner {
         } catch (CommandFailure e) {
             throw convert(e);
         }
+        var unused = worker().failure().thenAccept(failure -> onFailure.accept(convert(failure)));
         return worker().open();
     }
 
@@ -68,16 +73,13 @@ public final class PipelinePlugins implements PluginRunner {
     }
 
     @Override
-    public CompletableFuture<?> begin(Step step) {
-        return switch (step) {
-            case END_SOURCES -> worker().endSources();
-            case DRAIN -> worker().drain();
-        };
+    public CompletableFuture<?> endSources() {
+        return worker().endSources();
     }
 
     @Override
-    public @Nullable PipelineException failure() {
-        return worker().failure().isDone() ? convert(worker().failure().join()) : null;
+    public CompletableFuture<?> drain() {
+        return worker().drain();
     }
 
     private static PipelineException convert(CommandFailure failure) {

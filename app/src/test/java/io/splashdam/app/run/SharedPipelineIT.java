@@ -42,17 +42,15 @@ class SharedPipelineIT {
             try (Pipeline second = instance.get()) {
                 try (Pipeline first = instance.get()) {
                     first.serve();
-                    await().atMost(TIMEOUT)
-                            .until(() -> first.connectors().status("out").records() == 20);
+                    await().atMost(TIMEOUT).until(() -> first.status("out").records() == 20);
                     second.serve();
                     await().atMost(TIMEOUT)
-                            .until(() -> second.connectors().status().stream()
+                            .until(() -> second.status().stream()
                                     .allMatch(status -> status.state() == ConnectorState.STANDBY));
                     assertThat(first.status()).noneMatch(status -> status.state() == ConnectorState.FAILED);
                 }
                 TestPipelines.appendMinutes(temp, 2, 3);
-                await().atMost(TIMEOUT)
-                        .until(() -> second.connectors().status("out").records() == 10);
+                await().atMost(TIMEOUT).until(() -> second.status("out").records() == 10);
             }
         }
         assertThat(TestPipelines.results(temp)).hasSize(30).doesNotHaveDuplicates();

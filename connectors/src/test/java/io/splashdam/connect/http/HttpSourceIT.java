@@ -15,6 +15,7 @@ import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.RunOptions;
+import io.splashdam.pipeline.RunningConnectors;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
@@ -260,11 +261,11 @@ class HttpSourceIT {
         try (var log = Splashdam.inMemory();
                 var pipeline = orders().build(Embedded.on(log))) {
             pipeline.serve();
-            pipeline.connectors().pause("orders");
+            RunningConnectors.of(pipeline).pause("orders");
             await().atMost(PATIENCE).until(() -> pipeline.status().get(0).state() == ConnectorState.PAUSED);
             assertThat(hook.post("{\"id\":1}")).startsWith("503 ").contains("PAUSED");
 
-            pipeline.connectors().resume("orders");
+            RunningConnectors.of(pipeline).resume("orders");
             await().atMost(PATIENCE).until(() -> pipeline.status().get(0).state() == ConnectorState.RUNNING);
 
             assertThat(hook.post("{\"id\":2}")).startsWith("200 ");

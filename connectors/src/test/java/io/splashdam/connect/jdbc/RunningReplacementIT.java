@@ -13,7 +13,6 @@ import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.task.ConnectRunner;
-import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.PendingReplacement;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -130,7 +129,7 @@ class RunningReplacementIT {
         Set<String> seen = new HashSet<>(counts(reader));
         try (ConnectRunner runner = new ConnectRunner("app", log)) {
             sinks.forEach((name, sink) -> {
-                runner.unwrap(ConnectorHold.class).replace(name, new Released(name));
+                runner.hold().replace(name, new Released(name));
                 runner.sink(name, List.of("rows"), sink, SETTINGS);
             });
             awaitCount(runner, reader, count, seen);

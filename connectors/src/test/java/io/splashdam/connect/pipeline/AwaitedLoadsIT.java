@@ -100,7 +100,7 @@ class AwaitedLoadsIT {
             try (var pipeline = withSource().build(Embedded.on(log))) {
                 pipeline.serve();
                 await().atMost(LIMIT).until(() -> !pipeline.paused().isEmpty());
-                copied = pipeline.connectors().status("orders").records();
+                copied = pipeline.status("orders").records();
             }
 
             try (var pipeline = counts().build(Embedded.on(log))) {

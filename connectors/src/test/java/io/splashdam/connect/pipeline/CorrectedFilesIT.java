@@ -22,7 +22,6 @@ import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.pipeline.task.ConnectRunner;
-import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.PendingReplacement;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -246,9 +245,9 @@ class CorrectedFilesIT extends SavedStateFixture {
         Pending pending = new Pending();
 
         try (ConnectRunner runner = new ConnectRunner("p", log())) {
-            runner.unwrap(ConnectorHold.class).replace("files", pending);
+            runner.hold().replace("files", pending);
             runner.sink("files", List.of("out"), FileSink.into(files()), ConnectSettings.defaults());
-            await().atMost(TIMEOUT).until(runner.unwrap(ConnectorHold.class)::isOpen);
+            await().atMost(TIMEOUT).until(runner.hold()::isOpen);
             assertThat(lines()).contains("wrong 19");
             pending.isReleased = true;
             await().atMost(TIMEOUT).until(pending::isDone);

@@ -417,7 +417,7 @@ class JavaPipelineIT {
         try (Pipeline pipeline = sales().build(log)) {
             assertFails(() -> pipeline.app("huors"), Reason.NOT_FOUND, "sales-hours");
             assertFails(() -> pipeline.run(new RunOptions().closeWindows()), Reason.FAILED, "shops.csv");
-            assertThat(pipeline.connectors().status("orders").records()).isZero();
+            assertThat(pipeline.status("orders").records()).isZero();
         }
     }
 

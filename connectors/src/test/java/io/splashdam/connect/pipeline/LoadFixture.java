@@ -115,7 +115,7 @@ abstract class LoadFixture {
     static void awaitCopied(Pipeline pipeline, String source) {
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
-                .until(() -> pipeline.connectors().status(source).records() > 0);
+                .until(() -> pipeline.status(source).records() > 0);
     }
 
     static void append(Path file, int first, int step) throws IOException {

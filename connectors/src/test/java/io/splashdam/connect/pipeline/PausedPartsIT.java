@@ -345,8 +345,7 @@ class PausedPartsIT {
         sinkFailure = new RetriableFailure("the database is down", null);
         try (Pipeline pipeline = started(shop("a").set("sink.table.errors.retry.timeout.ms", 0))) {
             write("orders", "s1", "{\"cents\":1}");
-            await().atMost(SOON)
-                    .until(() -> pipeline.connectors().status("table").retries() >= 3);
+            await().atMost(SOON).until(() -> pipeline.status("table").retries() >= 3);
 
             sinkFailure = new IOException("the table is gone");
             PausedPart part = awaitPaused(pipeline);

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,10 +75,8 @@ class PipelineConnectorsIT {
 
     @Test
     void failureIsReportedInOneLine() {
-        List<String> heard = new CopyOnWriteArrayList<>();
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                 ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
-            runner.onFailure(failed -> heard.add(failed.name() + ": " + failed.error()));
             start(
                     runner,
                     "source.in.type=log",
@@ -87,8 +84,8 @@ class PipelineConnectorsIT {
                     "source.in.once=true",
                     "source.in.topic=t");
             await().atMost(Duration.ofSeconds(20))
-                    .untilAsserted(() -> assertThat(heard)
-                            .containsExactly(
+                    .untilAsserted(() -> assertThat(runner.failure())
+                            .hasMessage(
                                     "in: there is no file " + temp.resolve("none") + "; name one that can be read"));
             assertThat(runner.status()).hasSize(1);
         }

@@ -15,7 +15,6 @@ import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.task.ConnectRunner;
-import io.splashdam.pipeline.task.ConnectorSites;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
@@ -142,7 +141,7 @@ class PipelineMonitoringIT {
                 ConnectRunner connectors = new ConnectRunner("copy", cluster)) {
             String at = server.toString();
             assertThat(get(at, "/ready").statusCode()).isEqualTo(503);
-            connectors.unwrap(ConnectorSites.class).showOn(server.unwrap(Site.class));
+            connectors.sites().showOn(server.unwrap(Site.class));
             ConnectSettings settings = ConnectSettings.parse(Map.of("errors.retry.delay.max.ms", "50"));
             connectors.sink("table", List.of("rows"), context -> new FailingSink(), settings);
 

@@ -7,7 +7,7 @@ import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.task.ConnectorHold;
+import io.splashdam.pipeline.RunningConnectors;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -286,7 +286,7 @@ class RowTimesIT extends LoadFixture {
 
             // The shops of the fourth day must not overtake a backlog of the third.
             pipeline.app().pause();
-            var hold = pipeline.connectors().unwrap(ConnectorHold.class);
+            var hold = RunningConnectors.of(pipeline).hold();
             for (var next : List.of(Map.entry(shops, 3), Map.entry(orders, 3), Map.entry(shops, 4))) {
                 appendDay(next.getKey(), next.getValue());
                 Awaitility.await().atMost(Duration.ofMinutes(1)).until(hold.sourcesCaughtUp()::getAsBoolean);

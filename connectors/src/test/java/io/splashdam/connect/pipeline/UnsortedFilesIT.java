@@ -290,7 +290,7 @@ class UnsortedFilesIT {
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(5))
                 .atMost(LIMIT)
-                .until(() -> pipeline.connectors().status("orders").records() == count);
+                .until(() -> pipeline.status("orders").records() == count);
     }
 
     /** The process that has begun the load stops, and the other one continues it. Both have tasks. */

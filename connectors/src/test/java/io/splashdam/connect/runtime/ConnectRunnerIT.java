@@ -436,7 +436,7 @@ class ConnectRunnerIT {
                 settings("poll.interval.ms", "1"),
                 () -> Instant.now().plus(Duration.ofHours(hours.get())),
                 new Random(1));
-        task.start(new ConnectorFailures(), failed -> {});
+        task.start(new ConnectorFailures(), () -> {});
         try {
             await().atMost(SOON).until(() -> hours.get() > 48 || task.status().state() == ConnectorState.FAILED);
             assertThat(task.status().state()).isNotEqualTo(ConnectorState.FAILED);

@@ -2,12 +2,11 @@ package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineFile;
+import io.splashdam.pipeline.lifecycle.PipelineRun;
 import io.splashdam.pipeline.perf.LoadDriver;
 import io.splashdam.pipeline.perf.LoadRequest;
 import io.splashdam.pipeline.perf.LoadResult;
 import io.splashdam.pipeline.perf.Sandbox;
-import io.splashdam.pipeline.runtime.Launcher;
-import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.OutputOptions;
@@ -143,21 +142,12 @@ public final class LoadFlags {
             try (var stop = new StopRequest(definition);
                     var sinks = sandbox.sinks();
                     var log = OpenedLog.of(definition.settings(), false);
-                    var run = new PipelineRun(definition, log.connection(), until(stop))) {
+                    var run = new PipelineRun(definition, log.connection(), stop.signals())) {
                 sinks.createTargets();
                 run.leaveFailureToCaller();
                 return new LoadDriver(sandbox, run, directory.path(), progress::println).measure();
             }
         }
-    }
-
-    private static Launcher until(StopRequest stop) {
-        return new Launcher() {
-            @Override
-            public boolean keepsRunning() {
-                return !stop.isRequested();
-            }
-        };
     }
 
     private void checkFiles() {

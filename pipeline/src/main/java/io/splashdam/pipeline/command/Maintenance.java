@@ -5,8 +5,9 @@ import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.pipeline.reset.Operation;
-import io.splashdam.pipeline.runtime.Launcher;
-import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.Failures;
+import io.splashdam.pipeline.runtime.PipelineInstance;
+import io.splashdam.pipeline.runtime.RunSignals;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.Json;
@@ -53,8 +54,8 @@ public final class Maintenance {
         PipelineSettings keys = definition.settings();
         var connect = ConnectOptions.to(String.valueOf(keys.bootstrap()), definition.clientSettings());
         ResetReport report = onLog(keys.embedded(), keys.broker(), connect.withFile(logOptions.clientFile()), log -> {
-            try (var run = new PipelineRun(definition, log, Launcher.NONE)) {
-                return operation.onPipeline(run, Duration.ofMillis(timeout.ms()), terminal.err()::println);
+            try (var instance = new PipelineInstance(definition, log, new RunSignals())) {
+                return operation.onPipeline(instance, Duration.ofMillis(timeout.ms()), terminal.err()::println);
             }
         });
         print(terminal, report, !operation.isDryRun(), flags.outcome(report));
@@ -84,7 +85,7 @@ public final class Maintenance {
         try {
             return data == null ? onCluster(remote, command) : onDirectory(data, ofBroker, command);
         } catch (RuntimeException e) {
-            throw PipelineRun.failure(e);
+            throw Failures.convert(e);
         }
     }
 

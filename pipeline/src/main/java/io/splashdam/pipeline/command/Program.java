@@ -2,9 +2,11 @@ package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.lifecycle.PipelineRun;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /**
  * Describes a pipeline that a user's program has declared in Java. Immutable.
@@ -12,11 +14,13 @@ import java.util.function.BiFunction;
  * @param caller the class that has passed on its arguments, which gives the program its name
  * @param keys the keys that the program has set
  * @param definer returns the pipeline for all keys, including those of the command line, and for their settings
+ * @param addService adds the code that the program runs while it serves
  */
 public record Program(
         Class<?> caller,
         Map<String, String> keys,
-        BiFunction<Map<String, String>, PipelineSettings, PipelineDefinition> definer) {
+        BiFunction<Map<String, String>, PipelineSettings, PipelineDefinition> definer,
+        Consumer<PipelineRun> addService) {
 
     String name() {
         return caller.getNestHost().getSimpleName();

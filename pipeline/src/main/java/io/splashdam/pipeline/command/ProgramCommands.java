@@ -208,7 +208,10 @@ public final class ProgramCommands {
         @Override
         void execute() {
             PipelineDefinition definition = program.define(program.keys(log, servers.keys()), true);
-            recalculation.run(new Runner(definition), Goal.SERVICE, new ProgramReport(terminal, false, true));
+            recalculation.run(
+                    new Runner(definition, program.addService()),
+                    Goal.SERVICE,
+                    new ProgramReport(terminal, false, true));
         }
     }
 

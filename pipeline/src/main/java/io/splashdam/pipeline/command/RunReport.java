@@ -4,7 +4,7 @@ import io.splashdam.pipeline.PipelineSummary;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the course of a run to the user. Called by the main thread. */
+/** Shows the course of a run to the user. Called by the main thread, and for the progress by one other thread. */
 public interface RunReport {
     /**
      * Holds what a run has done.

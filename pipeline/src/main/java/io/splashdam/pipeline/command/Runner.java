@@ -6,27 +6,31 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.recalculate.CheckedRun;
+import io.splashdam.pipeline.lifecycle.PipelineRun;
 import io.splashdam.pipeline.recalculate.Choices;
-import io.splashdam.pipeline.runtime.Launcher;
-import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.RunSignals;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Terminal;
 import io.splashdam.streams.DroppedRecords;
-import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.errors.TopologyException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Opens the log of a pipeline, and runs the pipeline until it ends, fails, or gets SIGTERM. Owned by the main thread. */
 public final class Runner {
     private final PipelineDefinition definition;
+
+    private final Consumer<PipelineRun> addService;
 
     /** Specifies when a run ends. */
     public enum Goal {
@@ -39,14 +43,19 @@ public final class Runner {
     }
 
     public Runner(PipelineDefinition definition) {
+        this(definition, run -> {});
+    }
+
+    Runner(PipelineDefinition definition, Consumer<PipelineRun> addService) {
         this.definition = definition;
+        this.addService = addService;
     }
 
     /** Prints what a start would do. */
     public void plan(PlanReport report) {
         try (var log = OpenedLog.of(definition.settings(), true);
-                var run = new CheckedRun(() -> new PipelineRun(definition, log.connection(), Launcher.NONE))) {
-            report.print(run.plan());
+                var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
+            report.print(run.checks().plan(run.instance()));
         } catch (RuntimeException e) {
             throw withExitCode(e);
         }
@@ -55,8 +64,8 @@ public final class Runner {
     /** Keeps the results although a recalculation would change them, and prints what has been accepted. */
     public void accept(Terminal terminal, boolean isJson) {
         try (var log = OpenedLog.of(definition.settings(), true);
-                var run = new CheckedRun(() -> new PipelineRun(definition, log.connection(), Launcher.NONE))) {
-            List<Difference> accepted = run.accept();
+                var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
+            List<Difference> accepted = run.checks().accept(run.instance());
             if (isJson) {
                 terminal.out().println(Json.line(accepted));
             } else {
@@ -85,15 +94,15 @@ public final class Runner {
         Choices choices = flags.choices();
         return run(goal, report, run -> {
             if (goal == Goal.SERVICE) {
-                run.recalculateForService(choices);
-            } else if (run.recalculate(choices).steps().isEmpty()
+                run.checks().recalculateForService(run.instance(), choices);
+            } else if (run.checks().recalculate(run.instance(), choices).steps().isEmpty()
                     && choices.resent().isEmpty()) {
                 report.onProgress("No change has been noticed; --all recalculates everything.");
             }
         });
     }
 
-    private boolean run(Goal goal, RunReport report, Consumer<CheckedRun> beforeStart) {
+    private boolean run(Goal goal, RunReport report, Consumer<PipelineRun> beforeStart) {
         try (var stop = new StopRequest(definition)) {
             // A source without an end is refused before the broker is opened.
             var unused = goal == Goal.SERVICE ? null : definition.graph().once();
@@ -123,27 +132,30 @@ public final class Runner {
     }
 
     /** Adds the output and the signals of the command to a run. */
-    private final class Launch implements Launcher {
+    private final class Launch {
         private final long beginNs = System.nanoTime();
         private final RunProgress progress = new RunProgress(beginNs);
         private final String where;
-        private final StopRequest stop;
         private final RunReport report;
-        private final CheckedRun run;
+        private final PipelineRun run;
+
+        private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread thread = new Thread(task, "splashdam-progress");
+            thread.setDaemon(true);
+            return thread;
+        });
         private boolean isOpen;
 
         Launch(OpenedLog log, StopRequest stop, RunReport report) {
             this.where = log.where();
-            this.stop = stop;
             this.report = report;
-            this.run = new CheckedRun(() -> {
-                var next = new PipelineRun(definition, log.connection(), this);
-                next.leaveFailureToCaller();
-                return next;
-            });
+            this.run = new PipelineRun(definition, log.connection(), stop.signals());
+            run.leaveFailureToCaller();
+            run.onOpen(this::onOpen);
+            addService.accept(run);
         }
 
-        boolean runTo(Goal goal, Consumer<CheckedRun> beforeStart) throws InterruptedException {
+        boolean runTo(Goal goal, Consumer<PipelineRun> beforeStart) throws InterruptedException {
             Throwable reported = null;
             try {
                 return runAndClose(goal, beforeStart);
@@ -151,11 +163,11 @@ public final class Runner {
                 reported = e.getCause();
                 throw e;
             } finally {
-                run.run().logOtherFailures(reported);
+                run.instance().logOtherFailures(reported);
             }
         }
 
-        private boolean runAndClose(Goal goal, Consumer<CheckedRun> beforeStart) throws InterruptedException {
+        private boolean runAndClose(Goal goal, Consumer<PipelineRun> beforeStart) throws InterruptedException {
             if (goal != Goal.SERVICE) {
                 progress.showWaits();
             }
@@ -164,10 +176,10 @@ public final class Runner {
             try (run) {
                 beforeStart.accept(run);
                 if (goal == Goal.SERVICE) {
-                    run.start();
-                    run.run().awaitTermination();
+                    run.serve();
+                    run.awaitTermination();
                 } else {
-                    run.runToEnd(goal == Goal.END);
+                    run.run(goal == Goal.END);
                     hasEnded = true;
                 }
             } catch (PipelineException e) {
@@ -176,13 +188,15 @@ public final class Runner {
                 } else if (e.reason() != Reason.STOPPED) {
                     throw e;
                 }
+            } finally {
+                ticker.shutdownNow();
             }
-            if (!run.run().hasStarted()) {
+            if (!run.hasStarted()) {
                 // A signal has stopped the recalculation that precedes the start.
                 return false;
             }
             // The last commit may have failed.
-            run.run().awaitTermination();
+            run.awaitTermination();
             PipelineSummary summary = run.summary();
             report.onEnd(new RunReport.Result(
                     summary, dropped(), progress.summary(summary.connectors(), System.nanoTime())));
@@ -192,8 +206,7 @@ public final class Runner {
             return hasEnded;
         }
 
-        @Override
-        public void onOpen(String addresses) {
+        private void onOpen(String addresses) {
             if (isOpen) {
                 // A recalculation has started a second run.
                 return;
@@ -201,26 +214,25 @@ public final class Runner {
             isOpen = true;
             report.onOpen("running application.id=" + definition.id() + " " + where + addresses + " ms="
                     + (System.nanoTime() - beginNs) / 1_000_000);
+            var unused = ticker.scheduleWithFixedDelay(this::showProgress, 1, 1, TimeUnit.SECONDS);
         }
 
-        @Override
-        public boolean keepsRunning() {
-            String line = isOpen ? progress.line(run::summary, System.nanoTime()) : null;
+        private void showProgress() {
+            String line = progress.line(run::summary, System.nanoTime());
             if (line != null) {
                 report.onProgress(line);
             }
-            return !stop.isRequested();
         }
 
         /** The log has the first example and a remedy for each of these lines. */
         private List<String> dropped() {
-            List<KafkaStreams> apps = run.run().instance().apps();
+            List<ManagedApplication> apps = run.instance().apps();
             List<String> lines = new ArrayList<>();
             for (int i = 0; i < apps.size(); i++) {
                 String name = apps.size() == 1
                         ? ""
                         : definition.graph().applications().get(i) + ": ";
-                for (DroppedRecords dropped : apps.get(i).droppedRecords()) {
+                for (DroppedRecords dropped : apps.get(i).streams().droppedRecords()) {
                     lines.add(name + describe(dropped));
                 }
             }

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.runtime.RunSignals;
 import io.splashdam.shell.StopSignal;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -23,6 +24,8 @@ final class StopRequest implements AutoCloseable {
 
     private final PipelineDefinition definition;
     private final CountDownLatch stopped = new CountDownLatch(1);
+    private final RunSignals signals = new RunSignals();
+
     private final StopSignal signal;
 
     StopRequest(PipelineDefinition definition) {
@@ -30,11 +33,13 @@ final class StopRequest implements AutoCloseable {
         this.signal = StopSignal.withExitCode(this::onSignal);
     }
 
-    boolean isRequested() {
-        return signal.isRequested();
+    /** Returns the signals for the run that is to be stopped. */
+    RunSignals signals() {
+        return signals;
     }
 
     private void onSignal(int exitCode) {
+        signals.requestStop();
         try {
             if (!awaitStopped()) {
                 System.exit(exitCode);

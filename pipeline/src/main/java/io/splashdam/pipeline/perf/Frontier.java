@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.perf;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.runtime.TopicReader;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;

@@ -1,13 +1,11 @@
 package io.splashdam.pipeline.perf;
 
+import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.runtime.PipelineRun;
-import io.splashdam.pipeline.runtime.StartSteps;
-import io.splashdam.pipeline.runtime.TopicReader;
+import io.splashdam.pipeline.lifecycle.PipelineRun;
+import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.shell.measure.Pace;
-import io.splashdam.streams.engine.app.InstanceReporter;
-import io.splashdam.streams.engine.app.Lifecycle;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +14,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the pipeline of a {@link Sandbox} through the phases of a load. Owned by the calling thread. */
-public final class LoadDriver implements StartSteps {
+public final class LoadDriver {
     private static final long CHECK_MS = 4;
     private static final long PROGRESS_NS = 10_000_000_000L;
     private static final long MAX_FINISH_NS = 10_000_000_000L;
@@ -35,7 +34,7 @@ public final class LoadDriver implements StartSteps {
     private final Path directory;
     private final Consumer<String> progress;
     private final long durationNs;
-    private final Map<String, InstanceReporter> reporters = new TreeMap<>();
+    private final Map<String, Supplier<InstanceReport>> reporters = new TreeMap<>();
     private @Nullable Frontier frontier;
     private Phase phase = Phase.NONE;
     private long passed;
@@ -56,30 +55,21 @@ public final class LoadDriver implements StartSteps {
         start();
         double rate = sandbox.request().ratePerSecond();
         List<Trial> trials = rate > 0 ? List.of(warmTrial(rate)) : search();
-        return LoadResult.of(run.definition().id(), trials, sandbox.notes(), run.summary());
+        return LoadResult.of(run.instance().definition().id(), trials, sandbox.notes(), run.summary());
     }
 
     private void start() throws InterruptedException {
-        run.start(false, this);
-        run.awaitExistingInput();
-        List<PipelineApplication> applications = run.definition().graph().applications();
-        for (int i = 0; i < applications.size(); i++) {
-            Lifecycle app = run.instance().apps().get(i).unwrap(Lifecycle.class);
-            reporters.put(applications.get(i).toString(), new InstanceReporter(app));
+        // No user can resume a part of this copy, so a failure has to end the load.
+        run.onOpen(addresses -> run.instance().paused().setService(false));
+        run.serve();
+        PipelineInstance instance = run.instance();
+        instance.awaitExistingInput();
+        for (PipelineApplication each : instance.definition().graph().applications()) {
+            reporters.put(each.toString(), instance.app(each.id()).reporter());
         }
-        frontier = new Frontier(
-                sandbox.generators(), TopicReader.allOf(run), run.instance().logClient());
+        frontier = new Frontier(sandbox.generators(), TopicReader.allOf(instance), instance.logClient());
         // The first report loads classes, which would delay the measurement of latencies.
         var unused = usage();
-    }
-
-    @Override
-    public void beforeChecks() {}
-
-    @Override
-    public void beforeRecords() {
-        // No user can resume a part of this copy, so a failure has to end the load.
-        run.instance().paused().setService(false);
     }
 
     /** Lets the records of one second pass first, because the first ones load classes, and open stores and targets. */
@@ -189,7 +179,7 @@ public final class LoadDriver implements StartSteps {
     }
 
     private void expectWorking(long nowNs, Map<String, Long> backlogs) throws InterruptedException {
-        run.expectRunning();
+        run.instance().expectRunning();
         if (nowNs - passedAtNs > MAX_STALL_S * 1_000_000_000) {
             throw failure(
                     "no record has passed the pipeline for " + MAX_STALL_S + " s; the waiting records are " + backlogs);

@@ -3,13 +3,13 @@ package io.splashdam.pipeline.perf;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.shell.measure.Footprint;
 import io.splashdam.shell.measure.ProcessFigures;
-import io.splashdam.streams.engine.app.InstanceReporter;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -18,11 +18,11 @@ import java.util.function.ToDoubleFunction;
  * @param reports by the names of the applications
  */
 record Usage(long timeNs, long passed, ProcessFigures process, double diskMb, Map<String, InstanceReport> reports) {
-    static Usage of(long passed, Path directory, Map<String, InstanceReporter> reporters) {
+    static Usage of(long passed, Path directory, Map<String, Supplier<InstanceReport>> reporters) {
         long nowNs = System.nanoTime();
         ProcessFigures process = ProcessFigures.ofThisProcess();
         Map<String, InstanceReport> reports = new TreeMap<>();
-        reporters.forEach((name, reporter) -> reports.put(name, reporter.report()));
+        reporters.forEach((name, reporter) -> reports.put(name, reporter.get()));
         // The journal is left out, because it is allocated in large steps, and is reused.
         double diskMb = Footprint.diskMb(directory.resolve("logs")) + Footprint.diskMb(directory.resolve("streams"));
         return new Usage(nowNs, passed, process, diskMb, reports);

@@ -8,8 +8,9 @@ import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Stopped;
+import io.splashdam.pipeline.runtime.Failures;
 import io.splashdam.pipeline.runtime.LimitedRun;
-import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -209,7 +210,7 @@ final class Effects {
      * Lets the stopped applications and sinks deliver what is left of the processed input: the results that wait for late records,
      * and the records between the parts. Returns the obstacles that remain.
      */
-    List<Obstacle> deliver(PipelineRun run) throws InterruptedException {
+    List<Obstacle> deliver(PipelineInstance instance) throws InterruptedException {
         if (recipients.isEmpty() || !hasBoundary()) {
             return List.of();
         }
@@ -235,7 +236,7 @@ final class Effects {
                 runsAll || !unread(runnable::contains, recipient -> false, "").isEmpty();
         String cause = "";
         try {
-            run(run, runsApplications ? runnable : List.of(), sinks);
+            run(instance, runsApplications ? runnable : List.of(), sinks);
         } catch (PipelineException e) {
             if (e.reason() == PipelineException.Reason.STOPPED) {
                 throw e;
@@ -247,7 +248,7 @@ final class Effects {
     }
 
     /** The applications outside of the chain are started too, because the plan of an application depends on its readers. */
-    private void run(PipelineRun run, List<Part> applications, List<Part> sinks) throws InterruptedException {
+    private void run(PipelineInstance instance, List<Part> applications, List<Part> sinks) throws InterruptedException {
         Set<String> keys = Stream.concat(applications.stream(), sinks.stream())
                 .map(Part::key)
                 .collect(Collectors.toSet());
@@ -255,9 +256,9 @@ final class Effects {
         Map<String, List<Long>> ends = new TreeMap<>(chain.processed());
         chain.inputs().forEach(topic -> ends.putIfAbsent(topic, List.of()));
         try {
-            LimitedRun.deliver(run, started, Chain.ids(chain.applications), ends, heldMs);
+            LimitedRun.deliver(instance, started, Chain.ids(chain.applications), ends, heldMs);
         } catch (RuntimeException e) {
-            throw PipelineRun.failure(e);
+            throw Failures.convert(e);
         }
     }
 

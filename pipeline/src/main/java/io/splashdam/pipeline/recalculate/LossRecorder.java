@@ -8,10 +8,9 @@ import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.runtime.PipelineInstance;
-import io.splashdam.pipeline.runtime.PipelineRun;
 import io.splashdam.streams.DroppedRecords;
-import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.pipeline.ApplicationTotals;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +28,7 @@ final class LossRecorder {
 
     private final PipelineRecords records;
     private final PipelineInstance instance;
-    private final Map<Part, KafkaStreams> applications = new LinkedHashMap<>();
+    private final Map<Part, ManagedApplication> applications = new LinkedHashMap<>();
     private final List<ConnectorDefinition> connectors;
 
     /** The applications whose run is a fresh run. */
@@ -43,7 +42,7 @@ final class LossRecorder {
      * @param hasAllInput true for a run to the end whose sources begin at their beginning, or have read everything
      */
     LossRecorder(Review review, PipelineInstance instance, boolean hasAllInput) {
-        this.records = new PipelineRecords(instance.logClient(), review.request.pipelineId());
+        this.records = instance.records();
         this.instance = instance;
         this.connectors = review.graph.connectors();
         this.fresh = review.graph.parts().stream()
@@ -51,15 +50,14 @@ final class LossRecorder {
                 .collect(Collectors.toSet());
         for (Part part : review.graph.parts()) {
             if (part.isApplication()) {
-                KafkaStreams app =
-                        instance.apps().get(review.definition().graph().indexOf(part.id()));
+                ManagedApplication app = instance.app(part.id());
                 applications.put(part, app);
-                app.unwrap(Lifecycle.class).context().metrics().drops().onFirstDrop(first -> onFirstDrop(part, first));
+                app.onFirstDrop(first -> onFirstDrop(part, first));
             }
         }
     }
 
-    Map<Part, KafkaStreams> applications() {
+    Map<Part, ManagedApplication> applications() {
         return applications;
     }
 
@@ -82,7 +80,7 @@ final class LossRecorder {
     /** Records the losses that fail a run to the end. The share of late records is known only now. */
     void recordLosses() {
         applications.forEach((part, app) -> {
-            List<String> losses = PipelineRun.lateLosses(app);
+            List<String> losses = ApplicationTotals.lateLosses(List.of(app));
             if (!losses.isEmpty()) {
                 record(part, new Reason(causeOfLate(part), LATE, String.join(".\n", losses)));
             }

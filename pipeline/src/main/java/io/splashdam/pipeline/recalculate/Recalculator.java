@@ -39,7 +39,7 @@ final class Recalculator {
         }
     }
 
-    static void execute(RecalculationPlan plan, TopicRewrite.Pause pause) throws InterruptedException {
+    static void execute(RecalculationPlan plan, TopicRewrite.Wait wait) throws InterruptedException {
         Review review = plan.review;
         Request request = review.request;
         review.records.write(review.changedEntries());
@@ -54,7 +54,7 @@ final class Recalculator {
         ResetOperation.ofRecalculation(applications, plan.emptied()).run(request);
         if (!plan.rewritten().isEmpty()) {
             // The sources write their dead letters meanwhile, and the applications need the new beginnings afterwards.
-            rewriteInputs(plan, pause);
+            rewriteInputs(plan, wait);
             ResetOperation.ofRecalculation(applications, Set.of()).run(request);
         }
         for (Part source : plan.parts()) {
@@ -89,13 +89,13 @@ final class Recalculator {
                         .toList());
     }
 
-    private static void rewriteInputs(RecalculationPlan plan, TopicRewrite.Pause pause) throws InterruptedException {
+    private static void rewriteInputs(RecalculationPlan plan, TopicRewrite.Wait wait) throws InterruptedException {
 
         try (Stopped stopped = new Stopped(plan.review.request, plan.parts())) {
             stopped.fence();
         }
         for (String topic : plan.rewritten()) {
-            plan.rereads().rewrite(topic, pause);
+            plan.rereads().rewrite(topic, wait);
         }
         // The offsets of a sink that continues precede the new beginnings, which would look like a loss.
         plan.parts().stream()

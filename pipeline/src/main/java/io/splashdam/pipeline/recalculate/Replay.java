@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.runtime.LimitedRun;
-import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class Replay {
     private static final Logger log = LoggerFactory.getLogger(Replay.class);
 
-    private final PipelineRun run;
+    private final PipelineInstance instance;
     private final LogClient logClient;
     private final PipelineRecords records;
     private final Boundary boundary;
@@ -36,10 +36,10 @@ final class Replay {
     private final LimitedRun limited;
     private volatile boolean isPassed;
 
-    private Replay(PipelineRun run, Review review, Boundary boundary, List<Recipient> recipients) {
-        this.run = run;
-        this.logClient = run.instance().logClient();
-        this.records = new PipelineRecords(logClient, review.request.pipelineId());
+    private Replay(PipelineInstance instance, Review review, Boundary boundary, List<Recipient> recipients) {
+        this.instance = instance;
+        this.logClient = instance.logClient();
+        this.records = instance.records();
         this.boundary = boundary;
         this.recipients = recipients;
         var chain = new Chain(review, recipients);
@@ -47,20 +47,20 @@ final class Replay {
         ends.keySet().retainAll(chain.inputs());
         this.newInputs = new TreeSet<>(chain.inputs());
         newInputs.removeAll(ends.keySet());
-        this.limited = new LimitedRun(run, Chain.ids(chain.applications), ends, boundary.heldMs());
-        ConnectorHold hold = run.instance().connectors().unwrap(ConnectorHold.class);
+        this.limited = new LimitedRun(instance, Chain.ids(chain.applications), ends, boundary.heldMs());
+        ConnectorHold hold = instance.connectors().hold();
         recipients.stream()
                 .filter(Recipient::isOwnSink)
                 .forEach(each -> hold.delay(Objects.requireNonNull(each.sink()).id(), () -> isPassed));
     }
 
     /** Limits the input of a run if a recalculation has left a boundary. Must be called before the applications start. */
-    static Optional<Replay> prepare(PipelineRun run, Review review) {
+    static Optional<Replay> prepare(PipelineInstance instance, Review review) {
         return Boundary.read(review.records).map(boundary -> {
             List<Recipient> skipping = Effects.recipients(review, boundary.replaced(), boundary.shareGroups()).stream()
                     .filter(each -> !boundary.resent().contains(each.name()))
                     .toList();
-            return new Replay(run, review, boundary, skipping);
+            return new Replay(instance, review, boundary, skipping);
         });
     }
 
@@ -81,16 +81,16 @@ final class Replay {
     List<Unsent> run(boolean isEnding) throws InterruptedException {
         log.info(
                 "Pipeline {} processes its old input again, and sends no results of it to {}",
-                run.definition().id(),
+                instance.definition().id(),
                 recipients.stream().map(Recipient::name).toList());
         limited.addWholeTopics(newInputs, isEnding);
         limited.process(boundary.closesWindows(), this::isPassedElsewhere);
         List<Unsent> unsent = new ArrayList<>();
-        try (Election election = Reviewer.awaitElection(run, logClient)) {
+        try (Election election = Reviewer.awaitElection(instance, logClient)) {
             if (!isPassedElsewhere()) {
                 recipients.forEach(each -> unsent.add(new Unsent(each.name(), skip(each))));
                 if (boundary.closesWindows()) {
-                    ClosedWindows.record(run.definition().graph(), logClient);
+                    ClosedWindows.record(instance.definition().graph(), logClient);
                 }
                 Boundary.delete(records);
             }

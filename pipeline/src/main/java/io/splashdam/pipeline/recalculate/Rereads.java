@@ -77,13 +77,13 @@ final class Rereads {
         return comparison == null ? review.input(source).orElseThrow().input() : comparison.describe();
     }
 
-    void rewrite(String topic, TopicRewrite.Pause pause) throws InterruptedException {
+    void rewrite(String topic, TopicRewrite.Wait wait) throws InterruptedException {
         new TopicRewrite(
                         review.topic(topic),
                         comparisonsOf(topic),
                         review.loadPlan.marksOfFirstLoad(topic),
                         new TopicBookmarks(review, topic))
-                .run(pause);
+                .run(wait);
     }
 
     private List<OriginComparison> comparisonsOf(String topic) {

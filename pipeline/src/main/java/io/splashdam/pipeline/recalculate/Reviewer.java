@@ -7,7 +7,8 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.reset.Request;
-import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.PipelineInstance;
+import io.splashdam.pipeline.runtime.StartChecks;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
@@ -31,23 +32,21 @@ final class Reviewer implements AutoCloseable {
     /** How long the sessions of killed instances are waited for, as in a reset. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private static final long ELECTION_CHECK_MS = 20;
-
     /** Selects the causes for which a run to the end recalculates with {@code recalculate.on.change}. */
     static final Predicate<Cause> ON_CHANGE = cause -> cause.isEdit() || cause == Cause.DROPPED;
 
-    private final PipelineRun run;
+    private final PipelineInstance instance;
     private final Fingerprints fingerprints;
     private final LogClient logClient;
 
     private @Nullable Review current;
 
-    Reviewer(PipelineRun run, Fingerprints fingerprints) {
-        this.run = run;
+    Reviewer(PipelineInstance instance, Fingerprints fingerprints) {
+        this.instance = instance;
         this.fingerprints = fingerprints;
 
         // A consumer waits for its last fetch when it is closed.
-        this.logClient = run.instance().logClient().withSettings(Map.of("fetch.max.wait.ms", 10));
+        this.logClient = instance.logClient().withSettings(Map.of("fetch.max.wait.ms", 10));
         logClient.retain();
     }
 
@@ -67,7 +66,7 @@ final class Reviewer implements AutoCloseable {
 
     /** Reads the log and the sources anew. */
     Review newReview() {
-        return new Review(Request.of(logClient, run.definition(), TIMEOUT, log::info), fingerprints);
+        return new Review(Request.of(logClient, instance.definition(), TIMEOUT, log::info), fingerprints);
     }
 
     /** Also runs the checks of a start, so that nothing is deleted for a version that cannot start. */
@@ -75,7 +74,7 @@ final class Reviewer implements AutoCloseable {
         Review review = review();
         return review.has(cause -> cause == Cause.UNFINISHED)
                 ? review
-                : review.withConflicts(run.instance().conflicts());
+                : review.withConflicts(new StartChecks(instance).conflicts());
     }
 
     /** Returns what a run to the end would do, and what a recalculation would do. Changes nothing. */
@@ -95,7 +94,7 @@ final class Reviewer implements AutoCloseable {
             PipelineException refusal = onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
             return new PipelinePlan(List.of(), List.of(), shown, refusal == null, Storage.NONE, refusal);
         }
-        PipelinePlan start = run.plan();
+        PipelinePlan start = new StartChecks(instance).plan();
         RuntimeException refusal =
                 start.refusal() == null && review.isBlocked() ? Refusals.blocked(review, false) : start.refusal();
         return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, refusal);
@@ -128,7 +127,7 @@ final class Reviewer implements AutoCloseable {
         if (isUpToDate(planner)) {
             return Recalculation.NONE;
         }
-        try (Election election = awaitElection(run, logClient)) {
+        try (Election election = awaitElection(instance, logClient)) {
             current = null;
             return executeIfStopped(planner.apply(reviewWithConflicts()), allowed);
         } finally {
@@ -137,13 +136,11 @@ final class Reviewer implements AutoCloseable {
     }
 
     /** Waits until no other instance works on a recalculation. Returns null if the log has no elections. */
-    static @Nullable Election awaitElection(PipelineRun run, LogClient logClient) throws InterruptedException {
-        Election election = logClient.election(run.definition().id() + "-recalculation");
+    static @Nullable Election awaitElection(PipelineInstance instance, LogClient logClient)
+            throws InterruptedException {
+        Election election = logClient.election(instance.definition().id() + "-recalculation");
         try {
-            while (election != null && election.role() != Election.Role.ACTIVE) {
-                run.pause();
-                Thread.sleep(ELECTION_CHECK_MS);
-            }
+            instance.await(() -> election == null || election.role() == Election.Role.ACTIVE);
             return election;
         } catch (InterruptedException | RuntimeException e) {
             try (election) {
@@ -179,14 +176,14 @@ final class Reviewer implements AutoCloseable {
             var running = new Obstacle("pipeline", String.valueOf(e.getMessage()), false);
             return new Recalculation(described.differences(), described.steps(), List.of(running));
         }
-        List<Obstacle> undelivered = plan.effects().deliver(run).stream()
+        List<Obstacle> undelivered = plan.effects().deliver(instance).stream()
                 .filter(each -> !allowed.contains(each.name()))
                 .toList();
         if (!undelivered.isEmpty()) {
             return new Recalculation(described.differences(), described.steps(), undelivered);
         }
-        log.info("Pipeline {} recalculates {}", run.definition().id(), described.parts());
-        Recalculator.execute(plan, run::pause);
+        log.info("Pipeline {} recalculates {}", instance.definition().id(), described.parts());
+        Recalculator.execute(plan, isDone -> instance.await(isDone::getAsBoolean));
         return described;
     }
 

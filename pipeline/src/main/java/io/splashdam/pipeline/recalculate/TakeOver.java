@@ -4,7 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.provenance.TargetOwner;
-import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.PipelineInstance;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -29,9 +29,9 @@ final class TakeOver {
      * @param requested names such as {@code sink.revenue}
      * @throws PipelineException if a name is unknown, or a further target has results of another log
      */
-    TakeOver(PipelineRun run, Set<String> requested) {
-        this.owner = run.instance().targetOwner();
-        Map<String, SinkConnector> sinks = run.definition().graph().sinks();
+    TakeOver(PipelineInstance instance, Set<String> requested) {
+        this.owner = instance.targetOwner();
+        Map<String, SinkConnector> sinks = instance.definition().graph().sinks();
         for (String part : requested) {
             String name = part.replaceFirst("^sink\\.", "");
             SinkConnector sink = sinks.get(name);

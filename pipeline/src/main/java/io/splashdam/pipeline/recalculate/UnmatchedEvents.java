@@ -5,7 +5,7 @@ import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reset.Cluster;
-import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.PipelineInstance;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,10 +29,10 @@ final class UnmatchedEvents {
     }
 
     /** Must be called after the topics have been created, and before any record flows. */
-    static UnmatchedEvents beforeRun(List<String> mirroredTables, PipelineRun run) {
-        var cluster = new Cluster(run.instance().logClient());
+    static UnmatchedEvents beforeRun(List<String> mirroredTables, PipelineInstance instance) {
+        var cluster = new Cluster(instance.logClient());
         List<InputTopic> tables = mirroredTables.stream()
-                .map(name -> new InputTopic(cluster, run.definition().id(), name))
+                .map(name -> new InputTopic(cluster, instance.definition().id(), name))
                 .filter(table -> endsAtFirst(table).isEmpty())
                 .toList();
         tables.forEach(UnmatchedEvents::recordEnds);

@@ -8,7 +8,7 @@
  *   sources: their files ────┘                └─► Acceptance
  * </pre>
  *
- * {@link io.splashdam.pipeline.recalculate.CheckedRun} takes these steps before and after a run. {@code Effects} and {@code Replay}
+ * {@link io.splashdam.pipeline.recalculate.ResultChecks} takes these steps before and after a run. {@code Effects} and {@code Replay}
  * keep sinks from sending old results again (ADR 216).
  */
 @NullMarked

@@ -1,8 +1,6 @@
 package io.splashdam.pipeline.reread;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -11,7 +9,6 @@ import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.reread.RewriteProgress.Before;
 import io.splashdam.pipeline.reread.RewriteProgress.Step;
 import io.splashdam.pipeline.task.ConnectRunner;
-import io.splashdam.pipeline.task.ConnectorFailures;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogClient;
@@ -26,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -60,9 +58,9 @@ public final class TopicRewrite {
     private final Optional<List<Header>> rowMarks;
     private final Bookmarks bookmarks;
 
-    /** Waits for a moment, and throws if the pipeline has been stopped. */
-    public interface Pause {
-        void pause() throws InterruptedException;
+    /** Waits for a condition, and throws if the pipeline has been stopped. */
+    public interface Wait {
+        void until(BooleanSupplier isDone) throws InterruptedException;
     }
 
     /** Decides about a record of the history. It is called once for each, in the order of each partition. */
@@ -84,7 +82,7 @@ public final class TopicRewrite {
     }
 
     /** Rewrites the topic. Its readers and sources must be stopped. */
-    public void run(Pause pause) throws InterruptedException {
+    public void run(Wait wait) throws InterruptedException {
         log.info("Topic {} keeps its history, while its sources read their input again", topic.name());
         try (OutputTransaction transaction = logClient.transaction(topic.pipelineId(), "rewrite")) {
             transaction.open();
@@ -93,7 +91,7 @@ public final class TopicRewrite {
                     .orElseGet(() -> beginning(List.of()));
             SameRecords same = sources.size() == 1 ? sources.get(0).sameRecords() : SameRecords.EQUAL;
             progress = mark(store(progress.comparing(same).copying(Step.MARK, ends())), transaction);
-            readSources(pause);
+            readSources(wait);
             switchOver(merge(store(progress.copying(Step.COPY_FIRST, ends())), transaction));
         }
     }
@@ -133,10 +131,10 @@ public final class TopicRewrite {
         return store(progress.afterCopy(Step.READ));
     }
 
-    private void readSources(Pause pause) throws InterruptedException {
+    private void readSources(Wait wait) throws InterruptedException {
         try (ConnectRunner runner = new ConnectRunner(topic.pipelineId(), logClient)) {
-            runner.unwrap(ConnectorFailures.class).leaveToCaller();
-            ConnectorHold hold = runner.unwrap(ConnectorHold.class);
+            runner.failures().leaveToCaller();
+            ConnectorHold hold = runner.hold();
             hold.hold();
             for (OriginComparison each : sources) {
                 ConnectorDefinition source = each.source();
@@ -146,16 +144,13 @@ public final class TopicRewrite {
                 rowMarks.ifPresent(marks -> hold.markWith(source.name(), () -> marks));
             }
             hold.release();
-            while (!runner.isExhausted()) {
-                runner.status().forEach(TopicRewrite::throwFailure);
-                pause.pause();
-            }
-        }
-    }
-
-    private static void throwFailure(ConnectorStatus source) {
-        if (source.state() == ConnectorState.FAILED) {
-            throw new PipelineException(PipelineException.Reason.FAILED, source.name() + ": " + source.error());
+            wait.until(() -> {
+                PipelineException failure = runner.failure();
+                if (failure != null) {
+                    throw failure;
+                }
+                return runner.isExhausted();
+            });
         }
     }
 

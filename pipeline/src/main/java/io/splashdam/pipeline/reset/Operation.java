@@ -1,7 +1,8 @@
 package io.splashdam.pipeline.reset;
 
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.runtime.PipelineRun;
+import io.splashdam.pipeline.runtime.Failures;
+import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,13 +18,12 @@ public interface Operation {
     boolean isDryRun();
 
     /** Runs on the connection of a run that has not started, or that has been closed. */
-    default ResetReport onPipeline(PipelineRun run, Duration timeout, Consumer<String> progress) {
-
+    default ResetReport onPipeline(PipelineInstance instance, Duration timeout, Consumer<String> progress) {
         // A consumer waits for its last fetch when it is closed.
-        try (LogClient log = run.instance().logClient().withSettings(Map.of("fetch.max.wait.ms", 10))) {
-            return run(Request.of(log, run.definition(), timeout, progress));
+        try (LogClient log = instance.logClient().withSettings(Map.of("fetch.max.wait.ms", 10))) {
+            return run(Request.of(log, instance.definition(), timeout, progress));
         } catch (RuntimeException e) {
-            throw PipelineRun.failure(e);
+            throw Failures.convert(e);
         }
     }
 

@@ -5,9 +5,10 @@ import io.splashdam.broker.console.Site;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineSettings;
-import io.splashdam.pipeline.task.ConnectorSites;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.http.ApplicationConsole;
 import io.splashdam.streams.http.ConsoleHost;
@@ -31,7 +32,7 @@ final class HttpServers implements AutoCloseable {
 
     /** Opens the servers for a pipeline that has not started. Logins are checked with the settings of its first application. */
     void open(PipelineDefinition definition, PipelineInstance pipeline, LogClient logClient) {
-        stopReceiving = pipeline.connectors().unwrap(ConnectorSites.class)::stopReceiving;
+        stopReceiving = pipeline.connectors().sites()::stopReceiving;
         PipelineSettings settings = definition.settings();
         List<PipelineApplication> applications = definition.graph().applications();
         StreamsConfig first = applications.isEmpty()
@@ -43,8 +44,8 @@ final class HttpServers implements AutoCloseable {
         String address = settings.http();
         if (address != null) {
             http = StateServer.start(config, connection, address);
-            pipeline.apps().forEach(http::add);
-            pipeline.connectors().unwrap(ConnectorSites.class).showOn(http.unwrap(Site.class));
+            streams(pipeline).forEach(http::add);
+            pipeline.connectors().sites().showOn(http.unwrap(Site.class));
         }
         ConsoleConfig at = ConsoleConfig.OF_APPLICATIONS.withListener(settings.console());
         if (at.listen() == null) {
@@ -55,6 +56,10 @@ final class HttpServers implements AutoCloseable {
         } else {
             openConsole(config, connection, at, pipeline);
         }
+    }
+
+    private static List<KafkaStreams> streams(PipelineInstance pipeline) {
+        return pipeline.apps().stream().map(ManagedApplication::streams).toList();
     }
 
     private static StreamsConfig withoutApplications(PipelineDefinition definition) {
@@ -68,9 +73,9 @@ final class HttpServers implements AutoCloseable {
 
     private void openConsole(StreamsConfig config, LogClient connection, ConsoleConfig at, PipelineInstance pipeline) {
         try {
-            console = ApplicationConsole.start(config, connection, at, pipeline.apps());
+            console = ApplicationConsole.start(config, connection, at, streams(pipeline));
             consoleUrl = console.url();
-            pipeline.connectors().unwrap(ConnectorSites.class).showOn(console.site());
+            pipeline.connectors().sites().showOn(console.site());
         } catch (StartFailure e) {
             // A console that nobody has asked for must not stop an application that logs in with a certificate or
             // token.

@@ -4,18 +4,14 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.task.ConnectorHold;
-import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
+import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,11 +24,10 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class LimitedRun {
-    private final PipelineRun run;
     private final PipelineInstance instance;
     private final PartGraph parts;
     private final List<PipelineApplication> applications;
-    private final List<KafkaStreams> apps;
+    private final List<ManagedApplication> apps;
     private final Map<String, List<Long>> ends;
 
     /**
@@ -42,16 +37,16 @@ public final class LimitedRun {
      * @param heldMs the event time that windows must not pass, by topic
      */
     public LimitedRun(
-            PipelineRun run, Set<String> applicationIds, Map<String, List<Long>> ends, Map<String, Long> heldMs) {
-        this.run = run;
-        this.instance = run.instance();
-        this.parts = run.definition().graph();
+            PipelineInstance instance,
+            Set<String> applicationIds,
+            Map<String, List<Long>> ends,
+            Map<String, Long> heldMs) {
+        this.instance = instance;
+        this.parts = instance.definition().graph();
         this.applications = parts.applications().stream()
                 .filter(each -> applicationIds.contains(each.config().applicationId()))
                 .toList();
-        this.apps = applications.stream()
-                .map(each -> instance.apps().get(parts.indexOf(each.config().applicationId())))
-                .toList();
+        this.apps = applications.stream().map(each -> instance.app(each.id())).toList();
         this.ends = new TreeMap<>(ends);
         instance.limit().set(ends);
         instance.limit().hold(heldMs);
@@ -64,26 +59,27 @@ public final class LimitedRun {
      * @param applicationIds those of the applications that process records
      */
     public static void deliver(
-            PipelineRun stopped,
+            PipelineInstance stopped,
             PartGraph started,
             Set<String> applicationIds,
             Map<String, List<Long>> ends,
             Map<String, Long> heldMs)
             throws InterruptedException {
-        try (PipelineRun run = stopped.with(started)) {
-            var limited = new LimitedRun(run, applicationIds, ends, heldMs);
-            run.openHeld();
-            run.instance().connectors().unwrap(ConnectorHold.class).release();
-            limited.drain(started.connectors(), false, () -> false);
-            run.close();
-            // The last commit may have failed.
-            run.awaitTermination();
+        try (PipelineInstance instance = stopped.with(started)) {
+            var limited = new LimitedRun(instance, applicationIds, ends, heldMs);
+            instance.leaveFailureToCaller();
+            instance.startHeld(false);
+            instance.awaitOpen();
+            instance.connectors().hold().release();
+            limited.drain(started.connectors(), Goal.END, () -> false);
+            instance.close();
+            instance.expectCleanStop();
         }
     }
 
     /** Lets the sources of further topics copy their existing data, and limits these topics to what they have then. */
     public void addWholeTopics(Set<String> topics, boolean isEnding) throws InterruptedException {
-        PipelineLoad.copyOnly(topics, instance, run, isEnding);
+        PipelineLoad.copyOnly(topics, instance, isEnding);
         LogClient log = instance.logClient();
         for (String topic : topics) {
             List<TopicPartition> partitions = IntStream.range(0, log.partitionCount(topic))
@@ -107,44 +103,33 @@ public final class LimitedRun {
      */
     public void process(boolean closesWindows, BooleanSupplier isDoneElsewhere) throws InterruptedException {
         new ReplayOrder(parts, new LoadPlan(parts, false), instance, apps).onRowsLoaded();
-        drain(List.of(), false, isDoneElsewhere);
-        if (closesWindows
-                && apps.stream()
-                        .allMatch(app -> app.unwrap(Lifecycle.class).started().hasAllTasks())) {
-            drain(List.of(), true, isDoneElsewhere);
+        drain(List.of(), Goal.END, isDoneElsewhere);
+        if (closesWindows && apps.stream().allMatch(ManagedApplication::hasAllTasks)) {
+            drain(List.of(), Goal.CLOSED_WINDOWS, isDoneElsewhere);
         }
-        apps.forEach(KafkaStreams::pause);
         // A thread that has been paused scans the records behind the limit as a backlog, so that they are not late.
-        Map<StreamThread, CountDownLatch> pauses = apps.stream()
-                .flatMap(app -> app.unwrap(Lifecycle.class).started().threads().stream())
-                .collect(Collectors.toMap(thread -> thread, StreamThread::followPause));
-        while (pauses.entrySet().stream()
-                .anyMatch(
-                        each -> each.getValue().getCount() > 0 && !each.getKey().hasEnded())) {
-            run.pause();
-        }
+        List<BooleanSupplier> pauses =
+                apps.stream().map(ManagedApplication::pause).toList();
+        instance.await(() -> pauses.stream().allMatch(BooleanSupplier::getAsBoolean));
     }
 
-    private void drain(List<ConnectorDefinition> sinks, boolean closesWindows, BooleanSupplier isDoneElsewhere)
+    private void drain(List<ConnectorDefinition> sinks, Goal goal, BooleanSupplier isDoneElsewhere)
             throws InterruptedException {
-        apps.forEach(KafkaStreams::resume);
+        apps.forEach(app -> app.streams().resume());
         var running = new PartGraph(
                 parts.id(), Stream.concat(applications.stream(), sinks.stream()).toList(), List.of());
-        try (var end = new PipelineEnd(
-                running, apps, instance.connectors(), instance.limitedLog(), PipelineEnd.ofEndedInput(closesWindows))) {
-            while (!isDoneElsewhere.getAsBoolean() && !end.advance()) {
-                run.pause();
-            }
+        try (var end = new PipelineEnd(running, instance, instance.limitedLog(), goal)) {
+            instance.await(() -> isDoneElsewhere.getAsBoolean() || end.advance());
         } finally {
             // An application that has failed has the better message.
-            run.expectRunning();
+            instance.expectRunning();
         }
     }
 
     /** Lets the applications see the rest of their input. */
     public void lift() {
         // The start may yet add a boundary before the records behind the limit.
-        apps.forEach(app -> ReplayOrder.timesOf(app).await());
+        apps.forEach(app -> app.replayTimes().await());
         instance.limit().lift();
     }
 }

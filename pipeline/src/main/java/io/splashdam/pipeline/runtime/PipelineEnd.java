@@ -1,21 +1,20 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
-import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.engine.app.CatchUp;
-import io.splashdam.streams.engine.app.ContinuedCatchUp;
-import io.splashdam.streams.engine.app.EndOfInput;
-import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
+import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
+import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
+import io.splashdam.streams.engine.pipeline.SubTopologyOrder;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,47 +37,41 @@ final class PipelineEnd implements AutoCloseable {
     private static final Duration OTHERS_TIMEOUT = Duration.ofSeconds(60);
 
     private final PartGraph parts;
-    private final List<KafkaStreams> apps;
-    private final ConnectRunner connectors;
+    private final PipelineInstance instance;
+
+    private final List<ManagedApplication> apps;
+
     private final LogClient logClient;
-    private final List<Stage> stages;
-    private final boolean hasCycle;
-    private final CatchUp.Goal goal;
 
-    /** The stages whose windows are closed. */
-    private final List<Stage> stateful;
+    private final Goal goal;
 
-    private int drained;
+    /** The sub-topologies whose windows have yet to be closed, in their order. */
+    private Queue<Progress> closings;
+
+    /** The parts that have yet to catch up in the present drain, in their order. */
+    private Queue<Progress> draining = new ArrayDeque<>();
+
+    private boolean isDrained;
+
     private @Nullable EndOffsetCheck endsBeforeDrain;
-    private ContinuedCatchUp catchingUp = new ContinuedCatchUp();
-    private int closed;
-    private @Nullable EndOfInput closing;
+
     private @Nullable Election election;
+
     private long sharedSinceNs;
 
-    PipelineEnd(
-            PartGraph parts,
-            List<KafkaStreams> apps,
-            ConnectRunner connectors,
-            LogClient logClient,
-            CatchUp.Goal goal) {
+    /** @param parts those of the instance that take part */
+    PipelineEnd(PartGraph parts, PipelineInstance instance, LogClient logClient, Goal goal) {
         this.parts = parts;
-        this.apps = apps;
-        this.connectors = connectors;
+        this.instance = instance;
+        this.apps =
+                parts.applications().stream().map(app -> instance.app(app.id())).toList();
         this.logClient = logClient;
-        this.stages = Stage.inOrder(parts, apps);
-        this.hasCycle = Stage.hasCycle(stages);
-        this.goal = goal;
-        this.stateful = stages.stream()
-                .filter(stage -> goal == CatchUp.Goal.END
-                        && stage.part() != null
-                        && !stage.part().stores().isEmpty())
-                .toList();
+        this.closings = goal == Goal.CLOSED_WINDOWS ? allClosings() : new ArrayDeque<>();
+        this.goal = goal == Goal.CLOSED_WINDOWS && closings.isEmpty() ? Goal.END : goal;
     }
 
-    /** Returns the goal of a run whose input has ended. */
-    static CatchUp.Goal ofEndedInput(boolean closesWindows) {
-        return closesWindows ? CatchUp.Goal.END : CatchUp.Goal.END_KEEPING_WINDOWS;
+    private Queue<Progress> allClosings() {
+        return new ArrayDeque<>(new SubTopologyOrder(apps).windowClosings());
     }
 
     /**
@@ -88,90 +81,70 @@ final class PipelineEnd implements AutoCloseable {
      */
     boolean advance() throws InterruptedException {
         while (drain()) {
-            if (stateful.isEmpty()) {
+            if (goal != Goal.CLOSED_WINDOWS) {
                 return true;
             }
-            if (!hasAllTasks()) {
+            if (!apps.stream().allMatch(ManagedApplication::hasAllTasks)) {
                 // Tasks that return to this instance may have missed the steps so far.
-                closed = 0;
-                closing = null;
-                catchingUp = new ContinuedCatchUp();
-                drained = 0;
-                return isLeftToAnother();
+                closings = allClosings();
+                isDrained = false;
+                return losesElection();
             }
-            if (closed == stateful.size()) {
+            if (closings.isEmpty()) {
                 return true;
             }
-            if (!closeWindows(stateful.get(closed))) {
+            if (!closings.element().await(STEP_TIMEOUT)) {
                 return false;
             }
-            closed++;
-            drained = 0;
+            closings.remove();
+            isDrained = false;
         }
         return false;
     }
 
+    /** Lets each part catch up, writers first. In a cycle, that is repeated until no part has written a further record. */
     private boolean drain() throws InterruptedException {
-        while (drained < stages.size()) {
-            if (drained == 0 && hasCycle) {
-                endsBeforeDrain = ends();
-            }
-            if (!isCaughtUp(drained)) {
+        if (isDrained) {
+            return true;
+        }
+        if (draining.isEmpty()) {
+            endsBeforeDrain = parts.hasCycle() ? ends() : null;
+            draining = catchUps();
+        }
+        while (!draining.isEmpty()) {
+            if (!draining.element().await(STEP_TIMEOUT)) {
                 return false;
             }
-            drained++;
-            if (drained == stages.size() && endsBeforeDrain != null && !endsBeforeDrain.hasSameEnds(ends())) {
-                drained = 0;
-                return false;
+            draining.remove();
+        }
+        isDrained = endsBeforeDrain == null || endsBeforeDrain.hasSameEnds(ends());
+        return isDrained;
+    }
+
+    private Queue<Progress> catchUps() {
+        Queue<Progress> waits = new ArrayDeque<>();
+        for (Part part : parts.writersFirst()) {
+            if (part.isApplication()) {
+                waits.add(instance.app(part.id()).catchUp(goal));
+            } else if (part.sink() != null) {
+                waits.add(timeout -> instance.connectors().isWritten(part.name()));
             }
         }
-        return true;
+        return waits;
     }
 
-    private boolean isCaughtUp(int index) throws InterruptedException {
-        KafkaStreams app = stages.get(index).app();
-        if (app == null) {
-            return connectors.isWritten(stages.get(index).sink());
-        }
-        return (index > 0 && stages.get(index - 1).app() == app)
-                || catchingUp.await(
-                        app.unwrap(Lifecycle.class),
-                        STEP_TIMEOUT,
-                        goal == CatchUp.Goal.END && stateful.isEmpty() ? CatchUp.Goal.END_KEEPING_WINDOWS : goal);
-    }
-
-    /** Returns the end offsets of the topics between the stages. Live input from outside does not delay the end. */
+    /** Returns the end offsets of the topics between the parts. Live input from outside does not delay the end. */
     private EndOffsetCheck ends() {
-        boolean isAny = parts.applications().stream().anyMatch(PipelineApplication::hasUnknownOutputs);
+        boolean isAny = parts.parts().stream().anyMatch(Part::hasUnknownOutputs);
         List<String> between = (isAny ? logClient.topics() : parts.topicsWritten())
                 .stream()
-                        .filter(topic ->
-                                stages.stream().anyMatch(stage -> stage.reads().test(topic)))
+                        .filter(topic -> parts.parts().stream()
+                                .anyMatch(part -> part.inputs().contains(topic) || part.matches(topic)))
                         .toList();
         return new EndOffsetCheck(parts.id(), between, logClient);
     }
 
-    private boolean closeWindows(Stage stage) throws InterruptedException {
-        KafkaStreams app = Objects.requireNonNull(stage.app());
-        if (closing == null) {
-            closing = new EndOfInput(
-                    app.unwrap(Lifecycle.class),
-                    List.of(Objects.requireNonNull(stage.part())),
-                    sink -> stage.leadsToOtherWindows(sink, stages));
-        }
-        if (!closing.run(null, STEP_TIMEOUT)) {
-            return false;
-        }
-        closing = null;
-        return true;
-    }
-
-    private boolean hasAllTasks() {
-        return apps.stream()
-                .allMatch(app -> app.unwrap(Lifecycle.class).started().hasAllTasks());
-    }
-
-    private boolean isLeftToAnother() {
+    private boolean losesElection() {
         if (election == null) {
             election = logClient.election(parts.id() + "-end");
             sharedSinceNs = System.nanoTime();
@@ -192,8 +165,8 @@ final class PipelineEnd implements AutoCloseable {
     }
 
     /** Returns true while another instance closes the windows, for which it needs the tasks of this one. */
-    boolean isEndedElsewhere() {
-        return election != null && election.role() != Election.Role.ACTIVE && closed < stateful.size();
+    boolean isLeftToAnother() {
+        return election != null && election.role() != Election.Role.ACTIVE && !closings.isEmpty();
     }
 
     @Override

@@ -2,226 +2,138 @@ package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
-import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.pause.PausedParts;
+import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.provenance.TargetOwner;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.ConnectRunner;
-import io.splashdam.pipeline.task.ConnectorFailures;
-import io.splashdam.pipeline.task.ConnectorHold;
-import io.splashdam.pipeline.task.ConnectorSites;
-import io.splashdam.pipeline.task.SinkClasses;
 import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.engine.app.CatchUp;
-import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.app.StartPreview;
-import io.splashdam.streams.engine.app.Supervision;
-import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
-import io.splashdam.streams.engine.plan.EventTimeTopics;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
+import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
+import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the applications and connectors of a pipeline in this process. Thread-safe.
+ * Holds the applications, connectors, plugins and HTTP servers of a pipeline in this process. They start once. One thread takes the
+ * steps, in the order of the methods; any thread may read the parts and close them.
+ *
+ * <p>Each wait ends with a {@link PipelineException} as soon as a part has failed or a stop has been requested.
  */
 public final class PipelineInstance implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PipelineInstance.class);
 
-    private static final long CHECK_MS = 5;
+    /** The interval at which a wait looks at what sends no signal, such as offsets in the log and other processes. */
+    private static final long RECHECK_MS = 10;
+
+    private static final long SLOW_START_NS = 30_000_000_000L;
+
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
+    private final PipelineDefinition definition;
+
     private final PartGraph parts;
+
+    private final LogClient connection;
+
     private final LogClient logClient;
+
+    private final RunSignals signals;
+
     private final InputLimit limit = new InputLimit();
-    private final List<KafkaStreams> apps;
+
+    private final List<ManagedApplication> apps;
+
     private final ConnectRunner connectors;
+
     private final PausedParts paused;
 
-    /**
-     * Creates a pipeline with any number of applications.
-     *
-     * @param logClient is closed with the pipeline
-     * @param clientSettings the settings of the connectors for Kafka and a schema registry. The applications have their own
-     */
-    public PipelineInstance(PartGraph parts, LogClient logClient, Map<String, String> clientSettings) {
-        this.parts = parts;
+    private final Plugins plugins = new Plugins(this);
+
+    private final HttpServers servers = new HttpServers();
+
+    private volatile boolean isClosed;
+
+    /** The failure that a connector had when it was closed. */
+    private volatile @Nullable PipelineException connectorFailure;
+
+    /** Is tested by a thread that waits. */
+    public interface Condition {
+        boolean holds() throws InterruptedException;
+    }
+
+    /** @param connection is closed with this instance */
+    public PipelineInstance(PipelineDefinition definition, LogClient connection, RunSignals signals) {
+        this.definition = definition;
+        this.parts = definition.graph();
+        this.connection = connection;
+        this.signals = signals;
         LogClient shared = parts.namedTopics().stream()
                 .findFirst()
-                .map(logClient::withElections)
-                .orElse(logClient);
+                .map(connection::withElections)
+                .orElse(connection);
+        Map<String, String> clientSettings = definition.clientSettings();
         this.logClient = shared.withSettings(clientSettings);
-        this.apps = parts.applications().stream()
-                .map(each -> new KafkaStreams(each.definition(), each.config(), limit.applyTo(shared)))
-                .toList();
-        Lifecycle.connect(apps.stream().map(app -> app.unwrap(Lifecycle.class)).toList());
+        this.apps = ManagedApplication.connect(
+                parts.applications().stream()
+                        .map(each -> new KafkaStreams(each.definition(), each.config(), limit.applyTo(shared)))
+                        .toList(),
+                signals::onChange);
         Map<String, ?> registry = apps.size() == 1 && !clientSettings.containsKey(RegistryClient.URL)
                 ? parts.applications().get(0).config().originals()
                 : clientSettings;
         this.connectors = new ConnectRunner(parts.id(), limitedLog(), registry);
-        this.paused = new PausedParts(parts.id(), this.logClient, InstantSource.system());
+        this.paused = new PausedParts(parts.id(), logClient, InstantSource.system());
+        connectors.onChange(signals::onChange);
     }
 
-    /** Runs the checks of the topics and of all applications. Returns the topics that have to be created. */
-    private List<TopicDefinition> check() {
-        List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
-        if (!parts.plugins().isEmpty()) {
-            // Unlike our own sources, plugins do not notice that an unfinished reset has emptied their topics.
-            var unused = ResetMarker.generation(logClient, parts.id());
-        }
-        apps.forEach(app -> app.unwrap(Lifecycle.class).check(partitionCounts(missing)));
-        new RenameCheck(parts, logClient).verify();
-        return missing;
+    /** Returns an instance of some of the parts that has not started. The same request stops both instances. */
+    PipelineInstance with(PartGraph some) {
+        return new PipelineInstance(new PipelineDefinition(definition.settings(), some), connection, signals);
     }
 
-    /** Returns for each application what a start would do. Changes nothing. */
-    List<StartPreview> previews() {
-        Map<String, Integer> planned = partitionCounts(TopicPlan.missingTopics(parts, logClient));
-        new RenameCheck(parts, logClient).verify();
-        return apps.stream()
-                .map(app -> app.unwrap(Lifecycle.class).preview(planned))
-                .toList();
-    }
-
-    /** Returns the ids of the applications whose topologies do not match their state, or that seem renamed. Changes nothing. */
-    public Set<String> conflicts() {
-        Map<String, Integer> planned = partitionCounts(TopicPlan.creatableTopics(parts, logClient));
-        Stream<String> changed = apps.stream()
-                .map(app -> app.unwrap(Lifecycle.class).preview(planned).state())
-                .filter(state -> !state.conflicts().isEmpty())
-                .map(StatePlan::applicationId);
-        return Stream.concat(changed, new RenameCheck(parts, logClient).renamed())
-                .collect(Collectors.toSet());
-    }
-
-    /** Joined topics either all have a number of partitions, or all get the default of the brokers. */
-    private static Map<String, Integer> partitionCounts(List<TopicDefinition> topics) {
-        return topics.stream()
-                .collect(Collectors.toMap(TopicDefinition::name, topic -> Math.max(1, topic.partitions())));
-    }
-
-    /**
-     * Runs all checks, creates the missing topics, and starts the applications and connectors. No records flow until
-     * {@link #release} is called, so that a program can stop first if a store, file or table cannot be opened.
-     *
-     * @param isEnding true if the sources end when they have read all existing data
-     * @param keepInput the limit for the input topics, or null
-     */
-    void startHeld(boolean isEnding, @Nullable Duration keepInput) {
-        PartGraph started = isEnding ? parts.once() : parts;
-        supervise(isEnding);
-        apps.forEach(KafkaStreams::pause);
-        connectors.unwrap(ConnectorHold.class).hold();
-        connectors.unwrap(ConnectorHold.class).setOwner(targetOwner());
-        prepareTopics(check(), keepInput);
-        apps.forEach(KafkaStreams::start);
-        started.connectors().forEach(this::start);
-        log.info(
-                "Started pipeline {} with {} connectors",
-                parts.id(),
-                parts.connectors().size() + parts.plugins().size());
-    }
-
-    private void prepareTopics(List<TopicDefinition> missing, @Nullable Duration keepInput) {
-        var kept = new KeptInput(parts, keepInput, logClient);
-        kept.beforeCreating(missing, System.currentTimeMillis());
-        for (TopicDefinition topic : missing) {
-            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), EventTimeTopics.settings(topic.settings()));
-            // An embedded broker logs it itself.
-            if (logClient.host() == null) {
-                log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
-            }
-        }
-        kept.apply(System.currentTimeMillis());
-        new InputReport(parts, kept, logClient).findings().forEach(finding -> log.warn("{}", finding));
-    }
-
-    private void supervise(boolean isEnding) {
-        paused.setService(!isEnding);
-        for (int i = 0; i < apps.size(); i++) {
-            paused.add(parts.applications().get(i), supervisionOf(apps.get(i)));
-        }
-        parts.connectors().forEach(connector -> paused.add(connector, connectors));
-        connectors.unwrap(ConnectorFailures.class).setSupervisor(paused);
-        connectors.unwrap(ConnectorSites.class).show(paused);
-    }
-
-    private void start(ConnectorDefinition connector) {
-        if (connector.source() != null) {
-            connectors.source(connector.name(), connector.topic(), connector.source(), connector.settings());
-        } else if (connector.sink() != null) {
-            connector
-                    .topics()
-                    .forEach(topic -> connectors.unwrap(SinkClasses.class).add(topic, parts.formatsOf(topic)));
-            connectors.sink(connector.name(), connector.topics(), connector.sink(), connector.settings());
-        }
-    }
-
-    /** Returns true if all stores have been restored, and all connectors have been opened or wait to be. */
-    boolean isOpen() {
-        return connectors.unwrap(ConnectorHold.class).isOpen()
-                && apps.stream().allMatch(PipelineInstance::isRunningOrPaused);
-    }
-
-    private static boolean isRunningOrPaused(KafkaStreams app) {
-        return app.state() == KafkaStreams.State.RUNNING
-                || !supervisionOf(app).cause().isEmpty();
-    }
-
-    private static Supervision supervisionOf(KafkaStreams app) {
-        return app.unwrap(Lifecycle.class).context().supervision();
-    }
-
-    /** Returns true if a part is paused after a failure, or a source retries. */
-    boolean hasFailingPart() {
-        return !paused.pauses().isEmpty()
-                || connectors.status().stream()
-                        .anyMatch(each -> each.isSource() && each.state() == ConnectorState.RETRYING);
-    }
-
-    /** Returns true if the sources have copied the data that existed at their start, also in other processes. */
-    boolean hasLoaded(LoadLog loads) {
-        loads.refresh();
-        return connectors.status().stream()
-                .filter(ConnectorStatus::isSource)
-                .allMatch(source -> source.state() == ConnectorState.STANDBY
-                        ? !loads.isOpen(source.name())
-                        : connectors.unwrap(ConnectorHold.class).startLoad(source.name()) != StartLoad.OPEN);
-    }
-
-    /** Lets the records flow after {@link #startHeld}. */
-    void release() {
-        apps.forEach(KafkaStreams::resume);
-        connectors.unwrap(ConnectorHold.class).release();
-    }
-
-    public TargetOwner targetOwner() {
-        return new TargetOwner(new PipelineRecords(logClient, parts.id()));
-    }
-
-    public PausedParts paused() {
-        return paused;
+    public PipelineDefinition definition() {
+        return definition;
     }
 
     public LogClient logClient() {
         return logClient;
+    }
+
+    public PipelineRecords records() {
+        return new PipelineRecords(logClient, parts.id());
+    }
+
+    public TargetOwner targetOwner() {
+        return new TargetOwner(records());
     }
 
     /** Returns the limit that applies to the applications and connectors. */
@@ -234,58 +146,383 @@ public final class PipelineInstance implements AutoCloseable {
     }
 
     /** Returns the applications, in the order of their definitions. */
-    public List<KafkaStreams> apps() {
+    public List<ManagedApplication> apps() {
         return apps;
     }
 
-    /** Returns the runner of the connectors, which can pause and restart them. */
+    /** Returns the application with this id or name, or throws a {@link PipelineException}. */
+    public ManagedApplication app(String name) {
+        return apps.get(parts.indexOf(name));
+    }
+
     public ConnectRunner connectors() {
         return connectors;
     }
 
-    /** Waits for the sources, and then until no record is left. Returns false on timeout or after a failure. */
-    boolean awaitDrained(BooleanSupplier areSourcesDone, Duration timeout) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
+    Plugins plugins() {
+        return plugins;
+    }
+
+    public PausedParts paused() {
+        return paused;
+    }
+
+    /** Returns what the parts have done so far, also after they have been closed. */
+    public PipelineSummary summary() {
+        return RunTotals.of(parts, apps, connectors.status());
+    }
+
+    public void warnOfUnusedSettings() {
+        if (parts.applications().isEmpty()) {
+            definition.settings().shared().keySet().stream()
+                    .filter(key -> !key.equals("application.id") && !key.equals("state.dir"))
+                    .filter(key -> !HttpServers.SETTINGS.contains(key)
+                            && !definition.clientSettings().containsKey(key))
+                    .forEach(key -> log.warn(
+                            "{} has no effect without an application; the settings of a connector begin with"
+                                    + " source.NAME. or sink.NAME.",
+                            key));
+        }
+    }
+
+    // ---------------------------------------------------------------- the steps
+
+    public void openServers() {
+        servers.open(definition, this, connection);
+    }
+
+    /** Returns the fields with addresses for the line {@code running}, each after a space. */
+    public String addresses() {
+        return servers.addresses() + plugins.address();
+    }
+
+    /**
+     * Runs all checks, creates the missing topics, and starts the applications and connectors. No records flow until they are
+     * released, so that a program can stop first if a store, file or table cannot be opened.
+     *
+     * @param isService false if the sources end when they have read all existing data, and each failure ends the run
+     */
+    public void open(boolean isService) throws InterruptedException {
+        plugins.open(connection, signals);
+        apps.forEach(app -> app.replayTimes().await());
+        startHeld(isService);
+    }
+
+    /** Does the same without plugins, for applications that get no times for a replay. */
+    void startHeld(boolean isService) {
+        PartGraph started = isService ? parts : parts.once();
+        supervise(isService);
+        apps.forEach(app -> app.streams().pause());
+        connectors.hold().hold();
+        connectors.hold().setOwner(targetOwner());
+        new StartChecks(this).checkAndCreateTopics(isService);
+        apps.forEach(app -> app.streams().start());
+        started.connectors().forEach(this::start);
+        log.info(
+                "Started pipeline {} with {} connectors",
+                parts.id(),
+                parts.connectors().size() + parts.plugins().size());
+    }
+
+    private void supervise(boolean isService) {
+        paused.setService(isService);
+        for (int i = 0; i < apps.size(); i++) {
+            paused.add(parts.applications().get(i), apps.get(i).supervision());
+        }
+        parts.connectors().forEach(connector -> paused.add(connector, connectors));
+        connectors.failures().setSupervisor(paused);
+        connectors.sites().show(paused);
+    }
+
+    private void start(ConnectorDefinition connector) {
+        if (connector.source() != null) {
+            connectors.source(connector.name(), connector.topic(), connector.source(), connector.settings());
+        } else if (connector.sink() != null) {
+            connector.topics().forEach(topic -> connectors.classes().add(topic, parts.formatsOf(topic)));
+            connectors.sink(connector.name(), connector.topics(), connector.sink(), connector.settings());
+        }
+    }
+
+    /** Waits until all stores have been restored, and all connectors are open. Names the slow parts at intervals that double. */
+    public void awaitOpen() throws InterruptedException {
+        long beginNs = System.nanoTime();
+        for (long reportNs = SLOW_START_NS;
+                !await(this::isOpen, Duration.ofNanos(beginNs + reportNs - System.nanoTime()));
+                reportNs *= 2) {
+            log.warn("After {} s, the start still waits for {}", reportNs / 1_000_000_000, starting());
+        }
+        paused.onOpen();
+    }
+
+    boolean isOpen() {
+        return connectors.hold().isOpen() && apps.stream().allMatch(ManagedApplication::isOpen);
+    }
+
+    private String starting() {
+        return Stream.concat(
+                        IntStream.range(0, apps.size())
+                                .filter(i -> !apps.get(i).isOpen())
+                                .mapToObj(i -> parts.applications().get(i).toString()),
+                        connectors.status().stream()
+                                .filter(each -> each.state() == ConnectorState.STARTING)
+                                .map(each -> "connector " + each.name()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Lets the sources copy the existing data that has to come first, and then lets all records flow. */
+    public void loadAndRelease(boolean isService) throws InterruptedException {
+        PipelineLoad.run(parts, this, !isService);
+        release();
+        if (isService) {
+            plugins.beginService();
+        }
+        plugins.start(PluginWorker.Load.NONE);
+    }
+
+    void release() {
+        apps.forEach(app -> app.streams().resume());
+        connectors.hold().release();
+    }
+
+    /** Waits until the applications of a service have processed the input that existed at its start. Live input continues. */
+    public void awaitExistingInput() throws InterruptedException {
+        LoadLog loads = new LoadLog(logClient, parts.id());
+        await(() -> hasLoaded(loads));
+        for (Part part : parts.only(Part::isApplication).writersFirst()) {
+            Progress catchUp = app(part.id()).catchUp(Goal.PRESENT);
+            await(() -> catchUp.await(Duration.ZERO));
+        }
+    }
+
+    /** Returns true if the sources have copied the data that existed at their start, also in other processes. */
+    private boolean hasLoaded(LoadLog loads) {
+        loads.refresh();
+        return connectors.status().stream()
+                .filter(ConnectorStatus::isSource)
+                .allMatch(source -> source.state() == ConnectorState.STANDBY
+                        ? !loads.isOpen(source.name())
+                        : connectors.hold().startLoad(source.name()) != StartLoad.OPEN);
+    }
+
+    /** Waits until the present data has passed all parts. Returns false on timeout or after a stop, and throws for a paused part. */
+    public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
+        BooleanSupplier areSourcesDone = connectors.hold().sourcesCaughtUp();
         // More input may follow, so the inputs keep holding time.
-        try (PipelineEnd end = new PipelineEnd(parts, apps, connectors, logClient, CatchUp.Goal.PRESENT)) {
-            while (!(areSourcesDone.getAsBoolean() && end.advance())) {
-                if (hasStopped() || paused.failure() != null || System.nanoTime() - deadlineNs > 0) {
-                    return false;
-                }
-                Thread.sleep(CHECK_MS);
+        try (var end = new PipelineEnd(parts, this, logClient, Goal.PRESENT)) {
+            return await(
+                    () -> {
+                        boolean isCaughtUp = areSourcesDone.getAsBoolean() && end.advance();
+                        throwIfPresent(paused.failure());
+                        return isCaughtUp;
+                    },
+                    timeout);
+        } catch (PipelineException e) {
+            if (e.reason() != Reason.STOPPED) {
+                throw e;
             }
-            return true;
+            return false;
         }
     }
 
     /**
-     * Returns the steps that bring a started pipeline to its end.
+     * Waits until the sources have ended, and all their records have passed the pipeline.
      *
-     * @param closesWindows true if the last windows are closed, as by {@link KafkaStreams#endInput}
+     * @return false if another process has closed the windows. This instance has then been closed, to give up its tasks
      */
-    PipelineEnd end(boolean closesWindows) {
-        return new PipelineEnd(parts, apps, connectors, logClient, PipelineEnd.ofEndedInput(closesWindows));
+    public boolean awaitEnd(boolean closesWindows) throws InterruptedException {
+        // Nobody resumes a part of a service that is being run to its end.
+        paused.setService(false);
+        // Plugins are stopped before the pipeline is drained, so that no record arrives behind a closed window.
+        plugins.await(PluginRunner::endSources);
+        await(connectors::isExhausted);
+        if (!drain(closesWindows ? Goal.CLOSED_WINDOWS : Goal.END)) {
+            return false;
+        }
+        // Plugins are drained last, but their dead letters can be the input of any other part.
+        for (PluginDefinition plugin : parts.plugins()) {
+            if (plugin.deadLetterTopic() != null) {
+                awaitDrained();
+            }
+        }
+        for (ManagedApplication app : apps) {
+            app.totals().complete();
+        }
+        return true;
     }
 
-    /** Returns true if a connector has failed, or an application has failed or has been closed. */
-    boolean hasStopped() {
-        return apps.stream().anyMatch(app -> app.state().hasStartedOrFinishedShuttingDown())
-                || connectors.status().stream().anyMatch(each -> each.state() == ConnectorState.FAILED);
+    /** Waits until no record is left between the parts. */
+    public void awaitDrained() throws InterruptedException {
+        drain(Goal.END);
     }
 
-    /** Commits and stops the applications, for which it waits up to 30 seconds, and then stops the connectors. */
+    /** Returns false if another process has closed the windows. */
+    private boolean drain(Goal goal) throws InterruptedException {
+        try (var end = new PipelineEnd(parts, this, logClient, goal)) {
+            await(end::advance);
+            plugins.await(PluginRunner::drain);
+            if (!end.isLeftToAnother()) {
+                return true;
+            }
+            close();
+            expectCleanStop();
+            signals.await(() -> signals.isStopRequested() || !end.isLeftToAnother(), RECHECK_MS, Long.MAX_VALUE);
+            if (signals.isStopRequested()) {
+                throw stopped(null);
+            }
+            return false;
+        }
+    }
+
+    // ---------------------------------------------------------------- waits
+
+    /** Waits without a limit, because a restore or a load can take long. */
+    public void await(Condition condition) throws InterruptedException {
+        boolean unused = await(condition, ChronoUnit.FOREVER.getDuration());
+    }
+
+    /** Returns false on timeout. */
+    public boolean await(Condition condition, Duration timeout) throws InterruptedException {
+        Condition checked = () -> {
+            boolean holds = condition.holds();
+            expectRunning();
+            return holds;
+        };
+        return signals.await(checked, RECHECK_MS, TimeUnit.NANOSECONDS.convert(timeout));
+    }
+
+    /** Waits for the load of the start. A failure can prolong it without a limit, so HTTP sources then no longer wait for its end. */
+    boolean awaitInLoad(Condition condition, Duration timeout) throws InterruptedException {
+        return await(
+                () -> {
+                    if (hasFailingPart()) {
+                        connectors.hold().releaseReceivers();
+                    }
+                    return condition.holds();
+                },
+                timeout);
+    }
+
+    /** Returns true if a part is paused after a failure, or a source retries. */
+    private boolean hasFailingPart() {
+        return !paused.pauses().isEmpty()
+                || connectors.status().stream()
+                        .anyMatch(each -> each.isSource() && each.state() == ConnectorState.RETRYING);
+    }
+
+    /** Waits until {@link #hasStopped} is true. Each of its causes sends a signal, so an idle service does not poll. */
+    public void awaitStopped() throws InterruptedException {
+        signals.await(this::hasStopped, Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    // ---------------------------------------------------------------- failures and the stop
+
+    /** Returns true if a stop has been requested, a part has failed without being paused, or an application has been closed. */
+    public boolean hasStopped() {
+        return isClosed
+                || signals.isStopRequested()
+                || apps.stream().anyMatch(app -> app.streams().state().hasStartedOrFinishedShuttingDown())
+                || failure() != null;
+    }
+
+    /** Throws the failure of a part, or else {@link #stopped}, if {@link #hasStopped} is true. */
+    public void expectRunning() {
+        if (hasStopped()) {
+            throwIfPresent(failure());
+            throw stopped(null);
+        }
+    }
+
+    /** Called after {@link #close}. Throws if a part has failed, which includes its last commit. */
+    public void expectCleanStop() {
+        throwIfPresent(failure());
+        if (!apps.stream().allMatch(app -> app.streams().state().hasCompletedShutdown())) {
+            throw new PipelineException(
+                    Reason.FAILED,
+                    "the application has not stopped within 30 s; the next run continues from its last commit");
+        }
+    }
+
+    /** Returns the exception for a step that a stop has ended. */
+    public PipelineException stopped(@Nullable Throwable cause) {
+        return new PipelineException(Reason.STOPPED, "Pipeline " + parts.id() + " has been closed", cause);
+    }
+
+    private static void throwIfPresent(@Nullable PipelineException failure) {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private @Nullable PipelineException failure() {
+        for (int i = 0; i < apps.size(); i++) {
+            Throwable failure = apps.get(i).streams().failure();
+            if (failure != null) {
+                return Failures.ofApplication(
+                        apps.size() == 1 ? "" : parts.applications().get(i) + ": ", failure);
+            }
+        }
+        return Stream.of(
+                        plugins.failure(),
+                        isClosed ? connectorFailure : connectors.failure(),
+                        paused.isService() ? null : paused.failure())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Declares that the caller reports the failure of a part, so that the log need not repeat the cause. */
+    public void leaveFailureToCaller() {
+        apps.forEach(ManagedApplication::leaveFailureToCaller);
+        connectors.failures().leaveToCaller();
+    }
+
+    /**
+     * Logs the failures that the caller has not received: those of further parts, and those during the shutdown.
+     *
+     * @param reported the cause that the caller reports, or null
+     */
+    public void logOtherFailures(@Nullable Throwable reported) {
+        Map<String, Throwable> byPart = new TreeMap<>(connectors.failures().all());
+        for (int i = 0; i < apps.size(); i++) {
+            Throwable failure = apps.get(i).streams().failure();
+            if (failure != null) {
+                byPart.put(parts.applications().get(i).toString(), failure);
+            }
+        }
+        Set<String> known = new HashSet<>(Set.of(String.valueOf(reported)));
+        byPart.forEach((part, failure) -> {
+            if (known.add(failure.toString())) {
+                log.error("{} has failed: {}", part, failure.toString());
+            }
+        });
+    }
+
+    /** Commits and stops all parts. Waits up to 30 seconds for the applications. The lock makes a second caller wait for that. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        if (isClosed) {
+            return;
+        }
+        connectorFailure = connectors.failure();
+        isClosed = true;
+        signals.onChange();
+        try (servers) {
+            plugins.close();
+        } finally {
+            closeParts();
+        }
+    }
+
+    private void closeParts() {
         try {
             paused.close();
             long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
-            apps.forEach(app -> app.close(Duration.ZERO));
-            apps.forEach(app -> app.close(Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime()))));
+            apps.forEach(app -> app.streams().close(Duration.ZERO));
+            apps.forEach(app -> app.streams().close(Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime()))));
         } finally {
             connectors.close();
             // A log client opens its connections again if it is used after its application has closed it.
-            apps.forEach(
-                    app -> app.unwrap(Lifecycle.class).context().logClient().close());
+            apps.forEach(app -> app.logClient().close());
             logClient.close();
         }
     }

@@ -11,9 +11,9 @@ import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.pipeline.task.StartLoad;
-import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -44,7 +44,6 @@ final class PipelineLoad {
 
     private final PartGraph parts;
     private final PipelineInstance instance;
-    private final PipelineRun run;
     private final boolean isEnding;
     private final LoadPlan plan;
     private final ConnectorHold hold;
@@ -53,33 +52,26 @@ final class PipelineLoad {
     private final TableWait tables;
 
     private PipelineLoad(
-            PartGraph parts,
-            PipelineInstance instance,
-            PipelineRun run,
-            LoadPlan plan,
-            ReplayOrder order,
-            boolean isEnding) {
+            PartGraph parts, PipelineInstance instance, LoadPlan plan, ReplayOrder order, boolean isEnding) {
         this.parts = parts;
         this.instance = instance;
-        this.run = run;
         this.isEnding = isEnding;
         this.plan = plan;
-        this.hold = instance.connectors().unwrap(ConnectorHold.class);
+        this.hold = instance.connectors().hold();
         this.order = order;
         this.times = new RowTimes(parts, plan, instance.logClient(), order::onLaterRows);
-        this.tables = new TableWait(parts.applications(), instance.apps(), plan, run);
+        this.tables = new TableWait(parts.applications(), plan, instance);
     }
 
     /** Blocks until the pipeline can be {@linkplain PipelineInstance#release released}. */
-    static void run(PartGraph parts, PipelineInstance instance, PipelineRun run, boolean isEnding)
-            throws InterruptedException {
+    static void run(PartGraph parts, PipelineInstance instance, boolean isEnding) throws InterruptedException {
         endLoadsOfRemovedSources(parts, instance.logClient());
         LoadPlan plan = new LoadPlan(parts, isEnding, interruptedTopics(parts, instance.logClient()));
         var order = new ReplayOrder(parts, plan, instance, instance.apps());
         if (plan.awaited().isEmpty()) {
             order.onRowsLoaded();
         } else {
-            new PipelineLoad(parts, instance, run, plan, order, isEnding).run();
+            new PipelineLoad(parts, instance, plan, order, isEnding).run();
         }
         order.onLoaded(isEnding);
     }
@@ -93,9 +85,8 @@ final class PipelineLoad {
     }
 
     /** Lets the sources of some topics copy their existing data. The applications stay paused. */
-    static void copyOnly(Set<String> topics, PipelineInstance instance, PipelineRun run, boolean isEnding)
-            throws InterruptedException {
-        PartGraph parts = run.definition().graph();
+    static void copyOnly(Set<String> topics, PipelineInstance instance, boolean isEnding) throws InterruptedException {
+        PartGraph parts = instance.definition().graph();
         var plan = new LoadPlan(parts, isEnding);
         Set<String> own = plan.sourcesOf(topics).stream()
                 .map(ConnectorDefinition::topic)
@@ -103,7 +94,7 @@ final class PipelineLoad {
                 .collect(Collectors.toSet());
         if (!own.isEmpty()) {
             var order = new ReplayOrder(parts, plan, instance, List.of());
-            new PipelineLoad(parts, instance, run, plan, order, isEnding).copy(own);
+            new PipelineLoad(parts, instance, plan, order, isEnding).copy(own);
         }
     }
 
@@ -149,7 +140,7 @@ final class PipelineLoad {
         // Unread events must wait for the other sources. They stay unread, so each process finds the same.
         if (hasLaterRows && plan.canReadRowsAlone && !times.hasUnread(plan.ofEventSources)) {
             processRows(topic -> true);
-            instance.apps().forEach(KafkaStreams::pause);
+            instance.apps().forEach(app -> app.streams().pause());
         }
         copy(plan.events);
         tables.resume(plan.awaited(), List.of());
@@ -198,32 +189,35 @@ final class PipelineLoad {
                 awaited.put(topic, times.ofLoad(topic).stream().collect(Collectors.toMap(Header::key, Header::value)));
             }
         }
-        run.startPlugins(new PluginWorker.Load(awaited, times.firstLoads(), isEnding));
+        instance.plugins().start(new PluginWorker.Load(awaited, times.firstLoads(), isEnding));
     }
 
     /** Reports each source as soon as it is loaded, because another process may be waiting for it and run the next one. */
     private void awaitLoaded(List<ConnectorDefinition> sources) throws InterruptedException {
-        long startNs = System.nanoTime();
         Map<String, SourceWait> waits =
                 sources.stream().collect(Collectors.toMap(ConnectorDefinition::name, this::newWait));
-        for (long reportS = FIRST_REPORT_S; ; run.pauseInLoad()) {
-            List<String> awaited = new ArrayList<>();
-            for (ConnectorDefinition source : sources) {
-                if (hold.isLoaded(source.name())
-                        || hasCopied(source, Objects.requireNonNull(waits.get(source.name())))) {
-                    hold.setLoaded(source.name());
-                } else {
-                    awaited.add(source + (state(source) == ConnectorState.STANDBY ? " in another process" : ""));
-                }
-            }
-            if (awaited.isEmpty()) {
-                return;
-            }
-            if (secondsSince(startNs) >= reportS) {
-                log.info("After {} s, the applications still wait for {}", reportS, String.join(", ", awaited));
-                reportS *= 2;
+        long waitedS = 0;
+        for (long reportS = FIRST_REPORT_S;
+                !instance.awaitInLoad(() -> awaited(sources, waits).isEmpty(), Duration.ofSeconds(reportS - waitedS));
+                reportS *= 2) {
+            log.info(
+                    "After {} s, the applications still wait for {}",
+                    reportS,
+                    String.join(", ", awaited(sources, waits)));
+            waitedS = reportS;
+        }
+    }
+
+    private List<String> awaited(List<ConnectorDefinition> sources, Map<String, SourceWait> waits) {
+        List<String> awaited = new ArrayList<>();
+        for (ConnectorDefinition source : sources) {
+            if (hold.isLoaded(source.name()) || hasCopied(source, Objects.requireNonNull(waits.get(source.name())))) {
+                hold.setLoaded(source.name());
+            } else {
+                awaited.add(source + (state(source) == ConnectorState.STANDBY ? " in another process" : ""));
             }
         }
+        return awaited;
     }
 
     private boolean hasCopied(ConnectorDefinition source, SourceWait wait) {
@@ -250,9 +244,5 @@ final class PipelineLoad {
 
     private static long nowMs() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    }
-
-    private static long secondsSince(long startNs) {
-        return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
     }
 }

@@ -34,7 +34,7 @@ final class PlanPreview {
             previews.forEach(StartPreview::verify);
             return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, null);
         } catch (StreamsException e) {
-            return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, PipelineRun.failure(e));
+            return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, Failures.convert(e));
         }
     }
 

@@ -7,12 +7,10 @@ import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.runtime.RunBoundaries.Boundary;
 import io.splashdam.pipeline.runtime.RunBoundaries.Input;
 import io.splashdam.pipeline.task.SourceOffsets;
-import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.task.TaskOrder;
-import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.time.ReplayTimes.Rule;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,8 +45,8 @@ final class ReplayOrder {
     private final LookupInputs lookups;
     private final LogClient logClient;
     private final RunBoundaries boundaries;
-    private final List<KafkaStreams> apps;
-    private final List<KafkaStreams> running;
+    private final List<ManagedApplication> apps;
+    private final List<ManagedApplication> running;
     private final List<Input> rows;
     private final List<Input> events;
     private final List<Input> inputs;
@@ -62,7 +60,7 @@ final class ReplayOrder {
     private boolean isApplied;
 
     /** @param running the applications that get the times, and then fetch records */
-    ReplayOrder(PartGraph parts, LoadPlan plan, PipelineInstance instance, List<KafkaStreams> running) {
+    ReplayOrder(PartGraph parts, LoadPlan plan, PipelineInstance instance, List<ManagedApplication> running) {
         this.running = running;
         this.parts = parts;
         this.plan = plan;
@@ -75,10 +73,6 @@ final class ReplayOrder {
         this.rows = events.isEmpty() ? List.of() : inputs(lookups.rows);
         this.inputs = Stream.concat(rows.stream(), events.stream()).toList();
         this.copiedBeforeMs = copiedMs();
-    }
-
-    static ReplayTimes timesOf(KafkaStreams app) {
-        return app.unwrap(Lifecycle.class).context().replayTimes();
     }
 
     private static boolean isByTime(PipelineApplication app) {
@@ -181,8 +175,8 @@ final class ReplayOrder {
     private void publish() {
         boundaries.write();
         var ranges = boundaries.ranges(isApplied ? inputs : List.of());
-        for (KafkaStreams app : running) {
-            timesOf(app).set(isByTime(parts.applications().get(apps.indexOf(app))) ? ranges : Map.of());
+        for (ManagedApplication app : running) {
+            app.replayTimes().set(isByTime(parts.applications().get(apps.indexOf(app))) ? ranges : Map.of());
         }
     }
 

@@ -3,13 +3,11 @@ package io.splashdam.pipeline.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.streams.KafkaStreams;
-import io.splashdam.streams.engine.app.CatchUp;
-import io.splashdam.streams.engine.app.ContinuedCatchUp;
-import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.graph.WritersFirst;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -32,20 +30,17 @@ final class TableWait {
     private static final long STALL_WARNING_MS = 300_000;
 
     private final List<PipelineApplication> applications;
-    private final List<KafkaStreams> running;
     private final LoadPlan plan;
-    private final PipelineRun run;
+    private final PipelineInstance instance;
 
     private interface Remainder {
         long records() throws InterruptedException;
     }
 
-    /** @param running has an instance for each of the applications, in the same order */
-    TableWait(List<PipelineApplication> applications, List<KafkaStreams> running, LoadPlan plan, PipelineRun run) {
+    TableWait(List<PipelineApplication> applications, LoadPlan plan, PipelineInstance instance) {
         this.applications = applications;
-        this.running = running;
         this.plan = plan;
-        this.run = run;
+        this.instance = instance;
     }
 
     /**
@@ -92,8 +87,9 @@ final class TableWait {
     }
 
     private void awaitCaughtUp(PipelineApplication app) throws InterruptedException {
-        var catchUp = new ContinuedCatchUp();
-        await(app, () -> catchUp.await(lifecycle(app), Duration.ZERO, CatchUp.Goal.PRESENT) ? 0 : 1);
+        boolean[] isDone = {false};
+        var catchUp = running(app).catchUp(ManagedApplication.Goal.PRESENT);
+        await(app, () -> (isDone[0] = isDone[0] || catchUp.await(Duration.ZERO)) ? 0 : 1);
     }
 
     /** Waits until an application has processed the records that some topics have now. It need not read all of these topics. */
@@ -136,7 +132,7 @@ final class TableWait {
             long scanned = applications.stream()
                     .mapToLong(each -> lags(each).scannedRecords())
                     .sum();
-            boolean isPaused = !run.instance().paused().pauses().isEmpty();
+            boolean isPaused = !instance.paused().pauses().isEmpty();
             if (work < lowest || scanned > lastScanned || isPaused) {
                 lowest = Math.min(lowest, work);
                 lastScanned = scanned;
@@ -149,7 +145,7 @@ final class TableWait {
                         STALL_WARNING_MS / 1_000);
                 progressNs = System.nanoTime();
             }
-            run.pauseInLoad();
+            instance.awaitInLoad(() -> remainder.records() == 0, Duration.ofSeconds(1));
         }
     }
 
@@ -160,18 +156,18 @@ final class TableWait {
     }
 
     private InputLags lags(PipelineApplication app) {
-        return lifecycle(app).context().metrics().meter().lags();
+        return running(app).lags();
     }
 
     private LogClient logClient(PipelineApplication app) {
-        return lifecycle(app).context().logClient();
-    }
-
-    private Lifecycle lifecycle(PipelineApplication app) {
-        return streams(app).unwrap(Lifecycle.class);
+        return running(app).logClient();
     }
 
     private KafkaStreams streams(PipelineApplication app) {
-        return running.get(applications.indexOf(app));
+        return running(app).streams();
+    }
+
+    private ManagedApplication running(PipelineApplication app) {
+        return instance.app(app.id());
     }
 }

@@ -2,9 +2,9 @@
  * Runs the applications and connectors of a pipeline together. The thread that waits for the pipeline takes the steps.
  *
  * <pre>
- *   PipelineRun: the steps ─► PipelineInstance: TopicPlan, ConnectRunner, KafkaStreams
- *                          └► PipelineLoad: follows the LoadPlan, with RowTimes and TableWait
- *                          └► PipelineEnd: drains each Stage in turn
+ *   PipelineInstance ─► StartChecks: checks the applications, and creates the topics of the TopicPlan
+ *                    └► PipelineLoad: follows the LoadPlan, with RowTimes and TableWait
+ *                    └► PipelineEnd: drains the parts, and closes the last windows
  * </pre>
  */
 @NullMarked

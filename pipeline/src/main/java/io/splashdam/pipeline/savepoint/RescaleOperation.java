@@ -4,13 +4,12 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.RescaleOptions;
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.reset.Operation;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.runtime.PipelineInstance;
+import io.splashdam.pipeline.runtime.RunSignals;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.changes.Rescaling;
 import java.util.Objects;
 import java.util.Set;
@@ -29,13 +28,9 @@ public record RescaleOperation(int tasks, Set<String> applications, Set<String> 
     public ResetReport run(Request request) {
         PipelineDefinition definition =
                 Objects.requireNonNull(request.definition(), "Expected a topology, but got only an id");
-        PartGraph parts = definition.graph();
         // The applications of the caller would remember the plans for the earlier state.
-        try (var planning = new PipelineInstance(parts, request.cluster().logClient(), definition.clientSettings())) {
-            Function<String, Rescaling> planner = id -> planning.apps()
-                    .get(parts.indexOf(id))
-                    .unwrap(Lifecycle.class)
-                    .rescale(tasks, keyedStores);
+        try (var planning = new PipelineInstance(definition, request.cluster().logClient(), new RunSignals())) {
+            Function<String, Rescaling> planner = id -> planning.app(id).rescale(tasks, keyedStores);
             return new Rescale(request, this, planner).run();
         }
     }

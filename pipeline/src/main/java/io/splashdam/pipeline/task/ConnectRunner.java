@@ -3,6 +3,7 @@ package io.splashdam.pipeline.task;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.schemas.client.RegistryClient;
@@ -16,25 +17,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the connectors of an application, embedded or on a cluster.
- *
- * <pre>{@code
- * try (ConnectRunner connectors = new ConnectRunner("orders", Embedded.on(splashdam))) {
- *     connectors.source("in", "lines", LogFiles.of(Path.of("orders.log")), ConnectSettings.defaults());
- *     connectors.sink("out", List.of("lines"), FileSink.into(Path.of("copies")), ConnectSettings.defaults());
- *     ...
- *     connectors.status().forEach(System.out::println);
- * }
- * }</pre>
- *
- * Thread-safe. {@link #close} waits until the connectors have finished their current write, but at most 30 s.
+ * Runs the connectors of a pipeline in this process, each in a thread of its own. Thread-safe. {@link #close} waits until the
+ * connectors have finished their current write, but at most 30 s.
  */
 public final class ConnectRunner implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ConnectRunner.class);
@@ -51,7 +41,7 @@ public final class ConnectRunner implements AutoCloseable {
     private final ConnectorHold hold = new ConnectorHold();
     private final ConnectorFailures failures = new ConnectorFailures();
     private final SinkClasses classes = new SinkClasses();
-    private Consumer<ConnectorStatus> failureListener = status -> {};
+    private Runnable changeListener = () -> {};
 
     /**
      * Creates a runner without connectors.
@@ -116,12 +106,25 @@ public final class ConnectRunner implements AutoCloseable {
         return name;
     }
 
-    /**
-     * Sets the listener for connectors that fail. It applies to connectors that are started later, and is called on the
-     * connector's thread.
-     */
-    public synchronized void onFailure(Consumer<ConnectorStatus> listener) {
-        failureListener = listener;
+    /** Sets a listener for the states of the connectors that are started later. It is called on their threads, and must not block. */
+    public synchronized void onChange(Runnable listener) {
+        changeListener = listener;
+    }
+
+    public ConnectorHold hold() {
+        return hold;
+    }
+
+    public ConnectorSites sites() {
+        return sites;
+    }
+
+    public ConnectorFailures failures() {
+        return failures;
+    }
+
+    public SinkClasses classes() {
+        return classes;
     }
 
     private synchronized void startTask(ConnectorTask task) {
@@ -131,7 +134,7 @@ public final class ConnectRunner implements AutoCloseable {
         }
         hold.add(task);
         sites.show(new ShownConnector(applicationId, task));
-        task.start(failures, failureListener);
+        task.start(failures, changeListener);
     }
 
     /**
@@ -163,6 +166,20 @@ public final class ConnectRunner implements AutoCloseable {
     /** Returns the status of all connectors, in the order in which they were started. */
     public synchronized List<ConnectorStatus> status() {
         return tasks.values().stream().map(ConnectorTask::status).toList();
+    }
+
+    /** Returns the failure of the first connector that has failed, or null. */
+    public @Nullable PipelineException failure() {
+        return status().stream()
+                .filter(each -> each.state() == ConnectorState.FAILED)
+                .map(each -> failures.of(each.name()) instanceof PipelineException refusal
+                        ? refusal
+                        : new PipelineException(
+                                PipelineException.Reason.FAILED,
+                                each.name() + ": " + each.error(),
+                                failures.of(each.name())))
+                .findFirst()
+                .orElse(null);
     }
 
     /**
@@ -211,14 +228,5 @@ public final class ConnectRunner implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
-    public <T> T unwrap(Class<T> type) {
-        return Stream.of(hold, sites, failures, classes)
-                .filter(type::isInstance)
-                .map(type::cast)
-                .findFirst()
-                .orElseThrow();
     }
 }

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -78,7 +77,7 @@ public abstract class ConnectorTask implements Runnable {
     private final LongAdder idlePolls = new LongAdder();
     private volatile ConnectorState state = ConnectorState.STARTING;
     private volatile @Nullable String error;
-    private Consumer<ConnectorStatus> onFailure = status -> {};
+    private Runnable onChange = () -> {};
     private ConnectorFailures failures = new ConnectorFailures();
     private boolean isOpen;
     private long openedMs;
@@ -165,9 +164,9 @@ public abstract class ConnectorTask implements Runnable {
 
     // ---------------------------------------------------------------- any thread
 
-    public final void start(ConnectorFailures failures, Consumer<ConnectorStatus> onFailure) {
+    public final void start(ConnectorFailures failures, Runnable onChange) {
         this.failures = failures;
-        this.onFailure = onFailure;
+        this.onChange = onChange;
         thread.start();
     }
 
@@ -274,11 +273,11 @@ public abstract class ConnectorTask implements Runnable {
                 releaseIfOpen();
                 backoff.onSuccess();
                 error = null;
-                state = ConnectorState.STARTING;
+                moveTo(ConnectorState.STARTING);
             }
             if (targetState == TargetState.PAUSE && state != ConnectorState.FAILED) {
                 releaseIfOpen();
-                state = ConnectorState.PAUSED;
+                moveTo(ConnectorState.PAUSED);
                 park(FOREVER_MS);
             } else if (state == ConnectorState.FAILED || state == ConnectorState.EXHAUSTED) {
                 park(FOREVER_MS);
@@ -289,7 +288,14 @@ public abstract class ConnectorTask implements Runnable {
         releaseIfOpen();
         leaveElection();
         endPresence.run();
-        state = ConnectorState.STOPPED;
+        moveTo(ConnectorState.STOPPED);
+    }
+
+    private void moveTo(ConnectorState next) {
+        if (state != next) {
+            state = next;
+            onChange.run();
+        }
     }
 
     private void enterElection() {
@@ -321,8 +327,8 @@ public abstract class ConnectorTask implements Runnable {
                 isOpen = true;
                 open();
                 openedMs = clock.millis();
-                state = ConnectorState.RUNNING;
                 hasTriedToOpen = true;
+                moveTo(ConnectorState.RUNNING);
             }
             if (isHeld) {
                 park(ELECTION_CHECK_MS);
@@ -330,7 +336,7 @@ public abstract class ConnectorTask implements Runnable {
                 releaseIfOpen();
                 // Other instances learn that the source has ended by taking it over.
                 leaveElection();
-                state = ConnectorState.EXHAUSTED;
+                moveTo(ConnectorState.EXHAUSTED);
             } else if (!work() && shouldRun() && !isExhausted()) {
                 idlePolls.add(startLoad() == StartLoad.OPEN ? 0 : 1);
                 park(settings.pollIntervalMs());
@@ -355,7 +361,7 @@ public abstract class ConnectorTask implements Runnable {
             releaseIfOpen();
             unconfirmedFailure = external;
             error = messageOf(external);
-            state = ConnectorState.RETRYING;
+            moveTo(ConnectorState.RETRYING);
         } else {
             fail(failure);
         }
@@ -369,8 +375,8 @@ public abstract class ConnectorTask implements Runnable {
             backoff.onSuccess();
             error = null;
             unconfirmedFailure = null;
-            state = ConnectorState.STANDBY;
             hasTriedToOpen = true;
+            moveTo(ConnectorState.STANDBY);
         }
         return role == Election.Role.ACTIVE;
     }
@@ -390,7 +396,7 @@ public abstract class ConnectorTask implements Runnable {
         }
         String earlier = error;
         error = messageOf(failure);
-        state = ConnectorState.RETRYING;
+        moveTo(ConnectorState.RETRYING);
         retries.increment();
         hasTriedToOpen = true;
         if (!Objects.equals(error, earlier)) {
@@ -412,13 +418,12 @@ public abstract class ConnectorTask implements Runnable {
             isPausedByFailure = true;
             hasTriedToOpen = true;
             pause();
-            state = ConnectorState.PAUSED;
+            moveTo(ConnectorState.PAUSED);
             supervisor().onPaused(name, error, failure, failure instanceof BadRecordException bad ? bad.record : null);
         } else {
             failures.add(name, error, failure);
-            state = ConnectorState.FAILED;
+            moveTo(ConnectorState.FAILED);
         }
-        onFailure.accept(status());
     }
 
     private static boolean needsNewProcess(Throwable failure) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.runtime.TopicReader;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.commit.ProgressTopic;

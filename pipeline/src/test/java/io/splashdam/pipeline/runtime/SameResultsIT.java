@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineApplication;
-import io.splashdam.streams.KafkaStreams;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -84,7 +86,7 @@ class SameResultsIT {
 
     @AfterEach
     void closePipelines() {
-        pipelines.forEach(each -> each.apps().forEach(app -> app.close(Duration.ZERO)));
+        pipelines.forEach(each -> each.apps().forEach(app -> app.streams().close(Duration.ZERO)));
         pipelines.forEach(PipelineInstance::close);
     }
 
@@ -113,8 +115,10 @@ class SameResultsIT {
             LogClient log = instances == 1
                     ? Embedded.on(splashdam).unwrap(LogClient.class)
                     : KafkaCluster.at(bootstrap, Map.of());
-            pipelines.add(new PipelineInstance(
-                    parts(time.name() + instances, time, temp.resolve("state-" + i)), log, Map.of()));
+            var definition = new PipelineDefinition(
+                    PipelineSettings.of(Map.of(), false),
+                    parts(time.name() + instances, time, temp.resolve("state-" + i)));
+            pipelines.add(new PipelineInstance(definition, log, new RunSignals()));
         }
 
         runToTheEnd();
@@ -160,19 +164,19 @@ class SameResultsIT {
 
     /** Holds the instances until each of them has tasks of both applications. */
     private void runToTheEnd() throws InterruptedException {
-        pipelines.forEach(each -> each.startHeld(false, null));
+        pipelines.forEach(each -> each.startHeld(true));
         await().pollInterval(Duration.ofMillis(10))
                 .atMost(TIMEOUT)
                 .until(() -> pipelines.stream()
                         .allMatch(each -> each.isOpen() && each.apps().stream().allMatch(SameResultsIT::hasTasks)));
         pipelines.forEach(PipelineInstance::release);
         for (PipelineInstance pipeline : pipelines) {
-            assertThat(pipeline.awaitDrained(() -> true, TIMEOUT)).isTrue();
+            assertThat(pipeline.awaitCaughtUp(TIMEOUT)).isTrue();
         }
     }
 
-    private static boolean hasTasks(KafkaStreams app) {
-        return app.metadataForLocalThreads().stream()
+    private static boolean hasTasks(ManagedApplication app) {
+        return app.streams().metadataForLocalThreads().stream()
                 .anyMatch(thread -> !thread.activeTasks().isEmpty());
     }
 }

@@ -116,7 +116,7 @@ public record Remedy(String tool, String program, String java) {
     /** @param tasks a number or a placeholder */
     public static Remedy rescale(Object tasks) {
         return command("rescale --tasks " + tasks, "rescale(" + tasks + ")")
-                .inJavaAlso("wrap the topology with `new Pipeline(topology, config, connection)`");
+                .inJavaAlso("build one of this application, with the key app.NAME.application.id");
     }
 
     public static Remedy keepTopic(String topic) {

@@ -70,6 +70,8 @@ public final class Lifecycle {
     /** True while the background start has not started the threads. */
     private boolean isPreparing;
 
+    private Runnable changeListener = () -> {};
+
     private Runnable leaveHost = () -> {};
     private Runnable leaveConsole = () -> {};
     private Runnable endReports = () -> {};
@@ -102,6 +104,11 @@ public final class Lifecycle {
     public synchronized void setStateListener(KafkaStreams.@Nullable StateListener listener) {
         expectCreated();
         states.setListener(listener);
+    }
+
+    /** Sets a listener for the pipeline. Unlike that of the user, it is called with the lock, so it must not block. */
+    public synchronized void onChange(Runnable listener) {
+        changeListener = listener;
     }
 
     public synchronized void setUncaughtExceptionHandler(StreamsUncaughtExceptionHandler handler) {
@@ -418,6 +425,7 @@ public final class Lifecycle {
         states.moveTo(next);
         leaveConsoleIfClosed();
         notifyAll();
+        changeListener.run();
         if (state() != before) {
             log.info("Application {}: {} to {}", context.applicationId(), before, state());
         }

@@ -113,8 +113,7 @@ public final class OrderPlan {
         this.observers = new Observers(graph, chain);
         this.inputHolds = new InputHoldPlan(graph, observers);
         this.applicationNumber = applicationId.hashCode() & 0xff_ffff;
-        graph.parts().stream()
-                .filter(part -> part.application().id().equals(applicationId))
+        graph.partsOf(applicationId)
                 .forEach(part -> parts.put(part.subTopology().id(), part));
         this.topics = new OrderedTopics(graph, observers, chain, parts.values(), isLocal);
         warnings.addAll(topics.warnings());

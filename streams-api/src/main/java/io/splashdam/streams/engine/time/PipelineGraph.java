@@ -101,7 +101,7 @@ public final class PipelineGraph {
         }
     }
 
-    PipelineGraph(List<Application> applications) {
+    public PipelineGraph(List<Application> applications) {
         for (Application application : applications.stream()
                 .sorted(Comparator.comparing(Application::id))
                 .toList()) {
@@ -141,6 +141,13 @@ public final class PipelineGraph {
         return parts.stream()
                 .filter(part -> part.writer(0) >> PARTITION_BITS == writer >> PARTITION_BITS)
                 .findFirst();
+    }
+
+    /** Returns the parts of one application. */
+    public List<Part> partsOf(String applicationId) {
+        return parts.stream()
+                .filter(part -> part.application.id().equals(applicationId))
+                .toList();
     }
 
     List<Part> parts() {

@@ -4,6 +4,7 @@ import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -109,7 +110,6 @@ final class SumPrograms {
                 pipeline.close();
                 splashdam.close();
             }));
-            pipeline.connectors().onFailure(status -> Runtime.getRuntime().halt(1));
             pipeline.app().setStateListener((to, from) -> {
                 if (to == KafkaStreams.State.PENDING_ERROR) {
                     Runtime.getRuntime().halt(1);
@@ -117,7 +117,12 @@ final class SumPrograms {
             });
             pipeline.serve();
             System.out.println("ready kafka=" + splashdam.listen(0));
-            pipeline.app().awaitTermination();
+            try {
+                pipeline.awaitTermination();
+            } catch (PipelineException e) {
+                e.printStackTrace();
+                Runtime.getRuntime().halt(1);
+            }
         }
     }
 

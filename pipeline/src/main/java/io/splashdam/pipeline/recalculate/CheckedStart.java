@@ -1,0 +1,112 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.provenance.Cause;
+import io.splashdam.pipeline.records.Changes;
+import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.runtime.PipelineInstance;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Holds what a review has decided for one start of the parts, and records what that run does. Owned by the thread that runs the pipeline. */
+public final class CheckedStart {
+    private static final Logger log = LoggerFactory.getLogger(CheckedStart.class);
+
+    final LossRecorder losses;
+
+    final Optional<Replay> replay;
+
+    private final PipelineInstance instance;
+
+    private final PipelineRecords records;
+
+    private final Changes changes;
+
+    private final List<String> warnings;
+
+    private final List<String> mirroredTables;
+
+    private final boolean forgetsServiceOptions;
+
+    private final List<TargetReplacement> replacements = new ArrayList<>();
+
+    private @Nullable UnmatchedEvents unmatched;
+
+    /**
+     * Prepares an instance that has not started.
+     *
+     * @param warnings are logged if the start passes its checks
+     * @param isFreshRun tells for the replay of this start whether the applications get all input at once
+     */
+    CheckedStart(
+            PipelineInstance instance,
+            Review review,
+            List<String> warnings,
+            Predicate<Optional<Replay>> isFreshRun,
+            boolean forgetsServiceOptions) {
+        this.instance = instance;
+        this.records = instance.records();
+        this.changes = review.changedEntries();
+        this.warnings = warnings;
+        this.mirroredTables = review.mirroredTables();
+        this.forgetsServiceOptions = forgetsServiceOptions;
+        this.replay = Replay.prepare(instance, review);
+        this.losses = new LossRecorder(review, instance, isFreshRun.test(replay));
+        review.graph.parts().stream().filter(review::isReplacing).forEach(sink -> replaceTarget(sink, review));
+        showDifferences(review);
+    }
+
+    private void replaceTarget(Part sink, Review review) {
+        var replacement = new TargetReplacement(records, sink.key(), review.replacementOf(sink));
+        replacements.add(replacement);
+        instance.connectors().hold().replace(sink.id(), replacement);
+    }
+
+    private void showDifferences(Review review) {
+        List<Difference> notable =
+                review.differences(cause -> cause.kind() != Difference.Kind.CHANGED && cause != Cause.KEPT);
+        losses.applications()
+                .forEach((part, app) -> app.showDifferences(notable.stream()
+                        .filter(each -> each.part().equals(part.toString())
+                                || each.affected().contains(part.toString()))
+                        .map(Difference::toString)
+                        .toList()));
+    }
+
+    /** Stores what the next results come from. Called when the checks of the start have passed, and before any record flows. */
+    public void record() {
+        records.write(changes);
+        unmatched = UnmatchedEvents.beforeRun(mirroredTables, instance);
+        warnings.forEach(log::warn);
+        if (forgetsServiceOptions) {
+            ServiceOptions.forget(records);
+        }
+    }
+
+    /** Returns true if a recalculation has left input whose results must not be sent again. */
+    public boolean hasReplay() {
+        return replay.isPresent();
+    }
+
+    public boolean replacesTargets() {
+        return !replacements.isEmpty();
+    }
+
+    /** Lets the sinks replace their targets as soon as they have read their topics. */
+    public void releaseTargets() {
+        replacements.forEach(TargetReplacement::release);
+    }
+
+    /** Records the losses and the unmatched events of a run that has reached the end of its input. */
+    void recordEnd() {
+        losses.recordLosses();
+        Objects.requireNonNull(unmatched).afterRun(instance.summary().steps());
+    }
+}

@@ -1,0 +1,171 @@
+package io.splashdam.streams.engine.pipeline;
+
+import io.splashdam.broker.console.InstanceReport;
+import io.splashdam.streams.DroppedRecords;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.engine.app.CatchUp;
+import io.splashdam.streams.engine.app.ContinuedCatchUp;
+import io.splashdam.streams.engine.app.InstanceReporter;
+import io.splashdam.streams.engine.app.Lifecycle;
+import io.splashdam.streams.engine.app.StartPreview;
+import io.splashdam.streams.engine.app.Supervision;
+import io.splashdam.streams.engine.changes.Rescaling;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.time.ReplayTimes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Gives a pipeline the control over an application that {@link KafkaStreams} does not offer. Thread-safe. */
+public final class ManagedApplication {
+    private final KafkaStreams streams;
+
+    private final Lifecycle lifecycle;
+
+    /** Says what follows a wait for the application. */
+    public enum Goal {
+        /** The input continues. */
+        PRESENT(CatchUp.Goal.PRESENT),
+        /** The input has ended for this run, and the windows stay open. */
+        END(CatchUp.Goal.END_KEEPING_WINDOWS),
+        /** The input has ended, and windows are closed next. */
+        CLOSED_WINDOWS(CatchUp.Goal.END);
+
+        private final CatchUp.Goal ofEngine;
+
+        Goal(CatchUp.Goal ofEngine) {
+            this.ofEngine = ofEngine;
+        }
+    }
+
+    /** Waits until the application has processed the records that its topics have. Owned by one thread. */
+    public interface Progress {
+        /** Returns false on timeout. The next call then continues the same wait. */
+        boolean await(Duration timeout) throws InterruptedException;
+    }
+
+    private ManagedApplication(KafkaStreams streams) {
+        this.streams = streams;
+        this.lifecycle = streams.unwrap(Lifecycle.class);
+    }
+
+    /**
+     * Lets applications that have not started keep one order through the topics between them.
+     *
+     * @param onChange is called after each change of an application's state. It must not block
+     */
+    public static List<ManagedApplication> connect(List<KafkaStreams> pipeline, Runnable onChange) {
+        List<ManagedApplication> all =
+                pipeline.stream().map(ManagedApplication::new).toList();
+        Lifecycle.connect(all.stream().map(app -> app.lifecycle).toList());
+        all.forEach(app -> app.lifecycle.onChange(onChange));
+        return all;
+    }
+
+    public KafkaStreams streams() {
+        return streams;
+    }
+
+    public String id() {
+        return lifecycle.context().settings().applicationId();
+    }
+
+    Lifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    // ---------------------------------------------------------------- before the start
+
+    /** See {@link Lifecycle#check}. */
+    public void check(Map<String, Integer> plannedPartitions) {
+        lifecycle.check(plannedPartitions);
+    }
+
+    /** See {@link Lifecycle#preview}. */
+    public StartPreview preview(Map<String, Integer> plannedPartitions) {
+        return lifecycle.preview(plannedPartitions);
+    }
+
+    /** See {@link Lifecycle#rescale}. */
+    public Rescaling rescale(int tasks, Set<String> keyedStores) {
+        return lifecycle.rescale(tasks, keyedStores);
+    }
+
+    /** See {@link Lifecycle#leaveFailureToCaller}. */
+    public void leaveFailureToCaller() {
+        lifecycle.leaveFailureToCaller();
+    }
+
+    /** See {@link Lifecycle#showDifferences}. */
+    public void showDifferences(List<String> texts) {
+        lifecycle.showDifferences(texts);
+    }
+
+    /** Sets a listener for the first dropped record of each operator and cause. It is called before the commit of that record. */
+    public void onFirstDrop(Consumer<DroppedRecords> listener) {
+        lifecycle.context().metrics().drops().onFirstDrop(listener);
+    }
+
+    public Supervision supervision() {
+        return lifecycle.context().supervision();
+    }
+
+    public ReplayTimes replayTimes() {
+        return lifecycle.context().replayTimes();
+    }
+
+    // ---------------------------------------------------------------- after the start
+
+    /** Returns true if the stores have been restored, or a failure has paused the application. */
+    public boolean isOpen() {
+        return lifecycle.state() == KafkaStreams.State.RUNNING
+                || !supervision().cause().isEmpty();
+    }
+
+    /** Returns true if no other instance has a task. */
+    public boolean hasAllTasks() {
+        return lifecycle.started().hasAllTasks();
+    }
+
+    /** Returns a wait for the records that exist when it is first called. */
+    public Progress catchUp(Goal goal) {
+        var catchUp = new ContinuedCatchUp();
+        return timeout -> catchUp.await(lifecycle, timeout, goal.ofEngine);
+    }
+
+    /** Pauses the application, and returns a test for whether all its threads have stopped processing. */
+    public BooleanSupplier pause() {
+        streams.pause();
+        Map<StreamThread, CountDownLatch> pauses = lifecycle.started().threads().stream()
+                .collect(Collectors.toMap(thread -> thread, StreamThread::followPause));
+        return () -> pauses.entrySet().stream()
+                .allMatch(
+                        each -> each.getValue().getCount() == 0 || each.getKey().hasEnded());
+    }
+
+    /** Returns the client that has the settings of this application. */
+    public LogClient logClient() {
+        return lifecycle.context().logClient();
+    }
+
+    public InputLags lags() {
+        return lifecycle.context().metrics().meter().lags();
+    }
+
+    public ApplicationTotals totals() {
+        return new ApplicationTotals(this);
+    }
+
+    /** Returns a supplier of the reports that the console shows. */
+    public Supplier<InstanceReport> reporter() {
+        return new InstanceReporter(lifecycle)::report;
+    }
+}

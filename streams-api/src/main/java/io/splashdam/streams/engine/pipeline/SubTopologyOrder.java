@@ -1,0 +1,160 @@
+package io.splashdam.streams.engine.pipeline;
+
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.app.AppThreads;
+import io.splashdam.streams.engine.app.EndOfInput;
+import io.splashdam.streams.engine.graph.WritersFirst;
+import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
+import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.time.PipelineGraph;
+import io.splashdam.streams.engine.time.PipelineGraph.Part;
+import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SinkNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Orders the sub-topologies of started applications, so that writers precede their readers, except within a cycle. The planner
+ * may have added sub-topologies that the program does not have. Immutable.
+ */
+public final class SubTopologyOrder {
+    private final Map<Part, ManagedApplication> owners = new LinkedHashMap<>();
+
+    private final List<Part> ordered;
+
+    /**
+     * Describes a sub-topology by the offsets that it commits.
+     *
+     * @param topics the names of its inputs in the log. A repartitioning in memory has no such topic
+     * @param merged the repartition topics among them whose records it takes in the order of their logical times
+     * @param writers the indexes of the earlier readers that may write these inputs
+     */
+    public record Reader(String group, List<String> topics, Set<String> merged, List<Integer> writers) {}
+
+    public SubTopologyOrder(List<ManagedApplication> applications) {
+        var graph = new PipelineGraph(applications.stream()
+                .map(app -> new OrderPlan.Application(app.id(), app.lifecycle().topology(), false))
+                .toList());
+        applications.forEach(app -> graph.partsOf(app.id()).forEach(part -> owners.put(part, app)));
+        this.ordered = WritersFirst.order(List.copyOf(owners.keySet()), this::feeds, this::mayFeed);
+    }
+
+    /** Returns the sub-topologies that have stores, in the order in which their windows have to be closed. */
+    public List<Progress> windowClosings() {
+        return ordered.stream()
+                .filter(part -> !part.subTopology().stores().isEmpty())
+                .map(this::windowClosing)
+                .toList();
+    }
+
+    private Progress windowClosing(Part part) {
+        var end = new EndOfInput(
+                owner(part).lifecycle(), List.of(part.subTopology()), sink -> leadsToOtherWindows(part, sink));
+        return timeout -> end.run(null, timeout);
+    }
+
+    /** Returns true if another application reads what a sink writes, and windows follow. */
+    private boolean leadsToOtherWindows(Part writer, SinkNode sink) {
+        String topic = topology(writer).logTopic(owner(writer).id(), sink.topic());
+        return sink.topicExtractor() == null
+                && ordered.stream()
+                        .filter(reader -> owner(reader) != owner(writer) && reads(reader, topic))
+                        .flatMap(reader -> WritersFirst.downstream(reader, ordered, this::feeds).stream())
+                        .anyMatch(part ->
+                                part.subTopology().nodes().stream().anyMatch(new Upstream(topology(part))::hasWindows));
+    }
+
+    /** Returns all sub-topologies in their order. */
+    public List<Reader> readers() {
+        return IntStream.range(0, ordered.size()).mapToObj(this::reader).toList();
+    }
+
+    private Reader reader(int index) {
+        Part part = ordered.get(index);
+        String id = owner(part).id();
+        AppThreads threads = owner(part).lifecycle().started();
+        List<String> topics = new ArrayList<>();
+        Set<String> merged = new HashSet<>();
+        sourceTopics(part).forEach(topic -> {
+            boolean isRepartition = topology(part).isRepartition(topic);
+            String name = isRepartition ? ExchangeMode.physical(id, topic) : topic;
+            topics.add(name);
+            if (isRepartition
+                    && threads.planned().order().isOrdered(part.subTopology().id())) {
+                merged.add(name);
+            }
+        });
+        return new Reader(id, topics, merged, indexesBefore(index, writer -> mayFeed(writer, part)));
+    }
+
+    /** Returns the indexes of the {@link #readers} that may write one of some topics. */
+    public List<Integer> writersOf(List<String> topics) {
+        return indexesBefore(
+                ordered.size(), part -> choosesTopics(part) || writes(part).anyMatch(topics::contains));
+    }
+
+    private List<Integer> indexesBefore(int end, Predicate<Part> isSelected) {
+        return IntStream.range(0, end)
+                .filter(index -> isSelected.test(ordered.get(index)))
+                .boxed()
+                .toList();
+    }
+
+    private boolean feeds(Part writer, Part reader) {
+        return writes(writer).anyMatch(topic -> reads(reader, topic));
+    }
+
+    private boolean mayFeed(Part writer, Part reader) {
+        return feeds(writer, reader)
+                || (choosesTopics(writer)
+                        && reader.subTopology().sources().stream()
+                                .anyMatch(
+                                        source -> source.topics().stream().noneMatch(topology(reader)::isRepartition)));
+    }
+
+    /** Returns the names in the log of the outputs and the dead letters, without the topics that are chosen for each record. */
+    private Stream<String> writes(Part part) {
+        Object deadLetters = owner(part)
+                .lifecycle()
+                .context()
+                .settings()
+                .given()
+                .get(StreamsConfig.ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME_CONFIG);
+        return Stream.concat(
+                part.subTopology().sinks().stream()
+                        .filter(sink -> sink.topicExtractor() == null)
+                        .map(sink -> topology(part).logTopic(owner(part).id(), sink.topic())),
+                Stream.ofNullable(deadLetters).map(Object::toString));
+    }
+
+    private static boolean choosesTopics(Part part) {
+        return part.subTopology().sinks().stream().anyMatch(sink -> sink.topicExtractor() != null);
+    }
+
+    /** The applications have resolved their patterns, because a pipeline creates its topics before they start. */
+    private static boolean reads(Part part, String topic) {
+        return part.inputs().contains(topic);
+    }
+
+    private static Stream<String> sourceTopics(Part part) {
+        return part.subTopology().sources().stream().flatMap(source -> source.topics().stream());
+    }
+
+    private static ProcessorTopology topology(Part part) {
+        return part.application().topology();
+    }
+
+    private ManagedApplication owner(Part part) {
+        return Objects.requireNonNull(owners.get(part));
+    }
+}
