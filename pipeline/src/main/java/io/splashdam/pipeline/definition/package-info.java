@@ -3,6 +3,8 @@
  *
  * <pre>
  *   keys of a builder, a PipelineFile or options ─► PipelineSettings ─► PipelineDefinition, with its PartGraph
+ *
+ *   PartGraph ─► Part: PipelineApplication, ConnectorDefinition, PluginDefinition or UnknownApplication
  * </pre>
  */
 @NullMarked

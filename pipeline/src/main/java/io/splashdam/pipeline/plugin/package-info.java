@@ -1,5 +1,5 @@
 /**
- * Describes the plugins of Kafka Connect in a pipeline, and the border to the class loaders that run and install them
+ * Defines the border to the class loaders that run and install the plugins of Kafka Connect
  * (ADR 96). No class of Kafka crosses that border. Has no threads.
  */
 @NullMarked
