@@ -2,18 +2,11 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
-import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.ResetReport.Step;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.definition.Part;
-import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.provenance.Cause;
-import io.splashdam.pipeline.reset.Cluster;
-import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.pipeline.TopologyOutline;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -21,24 +14,24 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Plans a recalculation: which {@link Restarts} it has, and what stands in its way. It changes nothing. Used by one thread. */
+/**
+ * Plans a recalculation. It changes nothing. Used by one thread.
+ *
+ * <pre>
+ *   Review ─► Restarts: parts and renewed topics ─► Rereads: a topic is emptied or rewritten ─► Obstacles
+ * </pre>
+ */
 final class RecalculationPlan {
 
     final Review review;
 
-    private final Cluster cluster;
     private final BiPredicate<Part, Cause> isCause;
-
     private final Restarts restarts;
-    private final Set<String> renewed;
 
-    private final Set<String> rewritten = new TreeSet<>();
-    private final Set<Obstacle> obstacles = new LinkedHashSet<>();
-
-    /** Null until the plan is checked, which reads the origins of its sources. */
+    // These are found when they are first needed, because reading the origins of the sources takes long.
     private @Nullable Rereads rereads;
-
     private @Nullable Effects effects;
+    private @Nullable Set<String> rewritten;
 
     /**
      * @param isCause selects the reasons for which parts start again
@@ -46,14 +39,11 @@ final class RecalculationPlan {
      */
     private RecalculationPlan(Review review, BiPredicate<Part, Cause> isCause, Predicate<Part> isChosen) {
         this.review = review;
-        this.cluster = review.request.cluster();
+
         this.isCause = isCause;
         this.restarts = new Restarts(
                 review,
-                review.graph.parts().stream()
-                        .filter(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part)))
-                        .toList());
-        this.renewed = restarts.renewedTopics();
+                review.graph.parts(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part))));
     }
 
     /**
@@ -99,198 +89,42 @@ final class RecalculationPlan {
         return !part.isSource() || review.isMirror(part) || review.entry(part).has(Cause.UNFINISHED);
     }
 
-    // ---------------------------------------------------------------- obstacles
+    // ---------------------------------------------------------------- parts
 
-    /** Finds the obstacles, and the topics that have to keep records. Only the first call takes long. */
-    private Rereads check() {
-        Rereads checked = rereads;
-        if (checked != null) {
-            return checked;
-        }
-        checked = new Rereads(
-                review,
-                parts().stream().filter(part -> review.input(part).isPresent()).toList());
-        rereads = checked;
-        obstacles.addAll(checked.obstacles());
-        obstacles.addAll(effects().obstacles());
-        for (String topic : renewed) {
-            checkExpiredFeed(topic);
-            if (isInput(topic)
-                    && review.graph.writersOf(topic).stream().noneMatch(this::emptiesItsTopics)
-                    && (!checked.replacesAll(topic) || needsItsOrder(topic))) {
-                rewritten.add(topic);
-                checkExpiredMirror(topic);
-                checked.obstacleToRewriting(topic).ifPresent(obstacles::add);
-                if (needsItsOrder(topic)) {
-                    obstacles.addAll(checked.obstaclesToOrder(topic));
-                }
-            }
-        }
-        review.graph.parts().stream().filter(Part::isSource).forEach(this::checkSource);
-        parts().forEach(this::check);
-        checkRemovedSources();
-        checkOthers();
-        return checked;
+    /** Returns the parts that start again, in the order of the pipeline. */
+    List<Part> parts() {
+        return review.graph.parts(restarts::contains);
     }
 
-    /** Returns true for a source that starts again, and whose origin cannot be compared with its topics, such as a plugin. */
-    private boolean emptiesItsTopics(Part source) {
-        return restarts.contains(source) && review.input(source).isEmpty();
+    Restarts restarts() {
+        return restarts;
     }
 
-    /** Returns true if it matters when the records of a topic arrived: for the rows that they met, or for the results that were sent. */
-    private boolean needsItsOrder(String topic) {
-        return effects().hasBoundaryIn(topic)
-                || review.loadPlan.lookedUpBy(topic).stream().anyMatch(rows -> !review.canBeWrittenAgain(rows));
+    Rereads rereads() {
+        if (rereads == null) {
+            rereads = new Rereads(
+                    review,
+                    parts().stream()
+                            .filter(part -> review.input(part).isPresent())
+                            .toList());
+        }
+        return rereads;
     }
 
-    /** The origin of a feed may have forgotten the expired records too. */
-    private void checkExpiredFeed(String topic) {
-        if (isInput(topic) && !review.canBeWrittenAgain(topic)) {
-            new History(review.topic(topic))
-                    .expired()
-                    .ifPresent(text -> addObstacle(
-                            "topic." + topic,
-                            text + ", so the new results would lack those that its origin no longer has"));
+    Effects effects() {
+        if (effects == null) {
+            effects = new Effects(review, restarts.renewedTopics());
         }
+        return effects;
     }
 
-    private void checkExpiredMirror(String topic) {
-        if (review.canBeWrittenAgain(topic) && new History(review.topic(topic)).hasExpired()) {
-            addObstacle("topic." + topic, "its expired records would arrive again, as if they were new");
-        }
+    /** Returns true if a start would still be refused afterwards, because the user has not decided about an edited feed. */
+    boolean leavesEditedFeed() {
+        return !review.editedFeeds().stream().allMatch(restarts::contains);
     }
-
-    /** Returns true if a topic exists, and only sources write it. */
-    private boolean isInput(String topic) {
-        return cluster.logClient().partitionCount(topic) > 0 && review.graph.isWrittenOnlyBy(topic, Part::isSource);
-    }
-
-    private void check(Part part) {
-        if (restarts.readsAllAgain(part)) {
-            for (String topic : part.inputs()) {
-                restarts.missingHistory(part, topic)
-                        .ifPresent(
-                                text -> addObstacle("topic." + topic, text + ", so the new results would lack some"));
-            }
-        }
-        review.entry(part).shared().stream()
-                .filter(topic -> renewed.contains(topic)
-                        && !isInput(topic)
-                        && cluster.logClient().hasRecords(topic))
-                .forEach(topic ->
-                        addObstacle("topic." + topic, "it has records of another writer, which would be lost"));
-        if (part instanceof PipelineApplication application) {
-            checkApplication(application);
-        } else if (part.isSink()) {
-            checkSink(part);
-        }
-    }
-
-    private void checkSource(Part source) {
-        for (String topic : source.outputs()) {
-            if (emptiesItsTopics(source) && cluster.logClient().hasRecords(topic)) {
-                String repeated = effects().hasBoundaryIn(topic) ? "; these results would be sent again" : "";
-                addObstacle(
-                        source.toString(),
-                        "all records of topic " + topic
-                                + " would be deleted, and it reads only what its origin still has" + repeated);
-            }
-            review.wrongPartitions(topic)
-                    .filter(text -> !renewed.contains(topic) || rewritten.contains(topic))
-                    .ifPresent(text -> obstacles.add(new Obstacle(
-                            source.toString(),
-                            text + ", and has to keep its records; declare the present number, and use "
-                                    + Remedy.rescale("N") + " for more tasks",
-                            false)));
-        }
-    }
-
-    /** The results would lose the history in the topic of a source that has been removed, or that writes another topic now. */
-    private void checkRemovedSources() {
-        for (Part part : parts()) {
-            if (part.isApplication()) {
-                cluster.topicsReadBy(part.id()).stream()
-                        .filter(topic -> !part.inputs().contains(topic) && review.isAbandoned(topic))
-                        .forEach(topic -> addObstacle(
-                                "topic." + topic,
-                                "nothing reads it any longer, so the results would lose its records"));
-            }
-        }
-    }
-
-    private void checkApplication(PipelineApplication part) {
-        if (!hasRunBefore(part)) {
-            return;
-        }
-        part.outline()
-                .calls()
-                .forEach(call -> addObstacle(part.toString(), call + " would be called again for all records"));
-        if (part.hasUnknownOutputs()) {
-            addObstacle(part.toString(), "the topics that it chooses for each record would get the results twice");
-        }
-        part.outline().globalInputs().forEach(this::checkGlobalTable);
-
-        part.outputs().stream()
-                .filter(review.graph::isInLoop)
-                .forEach(topic ->
-                        addObstacle("topic." + topic, "it is part of a loop, whose first records would be lost"));
-    }
-
-    /** A global table is loaded before the first event, so a replay cannot repeat the order of its changes. */
-    private void checkGlobalTable(String topic) {
-        if (renewed.contains(topic) || review.canBeWrittenAgain(topic)) {
-            return;
-        }
-        int changed = review.topic(topic).changedRows();
-        if (changed > 0) {
-            addObstacle(
-                    "topic." + topic,
-                    changed + " of its rows have changed, and a global table would apply that to all earlier events");
-        }
-    }
-
-    private void checkSink(Part sink) {
-        Replacement target = restarts.target(sink);
-        if (target.kind() == Replacement.Kind.IMPOSSIBLE && hasRunBefore(sink)) {
-            obstacles.add(new Obstacle(sink.toString(), target.text(), false));
-        } else if (effects().repeats(sink) && hasRunBefore(sink)) {
-            addObstacle(
-                    sink.toString(), "it would send the results again, because the offsets of their input are unknown");
-        }
-    }
-
-    /** Other programs have read the topics that are emptied, or have announced that they write them. */
-    private void checkOthers() {
-        if (renewed.isEmpty()) {
-            return;
-        }
-        String id = review.request.pipelineId();
-        Set<String> others = new TreeSet<>(cluster.admin().groups().keySet());
-        review.graph.parts().forEach(part -> others.remove(part.group(id)));
-        review.removed().forEach(part -> others.remove(part.group(id)));
-        Map<String, Set<String>> announced =
-                TopologyOutline.announcedOutputs(cluster.logClient(), (writer, topic) -> renewed.contains(topic));
-        for (String group : others) {
-            cluster.topicsReadByOther(group).stream()
-                    .filter(renewed::contains)
-                    .forEach(
-                            topic -> addObstacle("topic." + topic, "group " + group + " would read its records again"));
-            announced.getOrDefault(group, Set.of()).stream()
-                    .filter(emptied()::contains)
-                    .forEach(topic ->
-                            addObstacle("topic." + topic, "the results of application " + group + " would be lost"));
-        }
-    }
-
-    private void addObstacle(String name, String reason) {
-        obstacles.add(new Obstacle(name, reason, true));
-    }
-
-    // ---------------------------------------------------------------- the targets of sinks
 
     /** A renamed part has done nothing itself, but has a reason that stems from its predecessor. */
-    private boolean hasRunBefore(Part part) {
+    boolean hasRunBefore(Part part) {
         return review.hasResults(part)
                 || review.has(part, cause -> cause == Cause.CHANGED || cause == Cause.STALE || cause == Cause.CONFLICT);
     }
@@ -306,53 +140,57 @@ final class RecalculationPlan {
                 && !Recipient.isRecipient(part, review);
     }
 
-    // ---------------------------------------------------------------- the result
-
-    /** Returns true if a start would still be refused afterwards, because the user has not decided about an edited feed. */
-    boolean leavesEditedFeed() {
-        return !review.editedFeeds().stream().allMatch(restarts::contains);
-    }
-
-    /** Returns the parts that start again, in the order of the pipeline. */
-    List<Part> parts() {
-        return review.graph.parts().stream().filter(restarts::contains).toList();
-    }
-
-    Restarts restarts() {
-        return restarts;
-    }
-
-    Effects effects() {
-        Effects known = effects;
-        effects = known != null ? known : new Effects(review, renewed);
-        return effects;
-    }
+    // ---------------------------------------------------------------- topics
 
     /** Returns the topics that are deleted and created again. */
     Set<String> emptied() {
-        check();
-        Set<String> emptied = new TreeSet<>(renewed);
-        emptied.removeAll(rewritten);
+        Set<String> emptied = new TreeSet<>(restarts.renewedTopics());
+        emptied.removeAll(rewritten());
         return emptied;
     }
 
-    /** Returns the topics in which sources replace some records, and others stay. */
+    /** Returns the topics in which sources replace some records, and others stay. The first call must precede any change of the log. */
     Set<String> rewritten() {
-        check();
+        if (rewritten == null) {
+            rewritten = restarts.renewedTopics().stream()
+                    .filter(this::isRewritten)
+                    .collect(Collectors.toCollection(TreeSet::new));
+        }
         return rewritten;
     }
 
-    Rereads rereads() {
-        return check();
+    private boolean isRewritten(String topic) {
+        if (!isInput(topic) || review.graph.writersOf(topic).stream().anyMatch(this::emptiesItsTopics)) {
+            return false;
+        }
+        return !rereads().replacesAll(topic) || needsItsOrder(topic);
     }
+
+    /** Returns true if a topic exists, and only sources write it. */
+    boolean isInput(String topic) {
+        return review.request.cluster().logClient().partitionCount(topic) > 0
+                && review.graph.isWrittenOnlyBy(topic, Part::isSource);
+    }
+
+    /** Returns true for a source that starts again, and whose origin cannot be compared with its topics, such as a plugin. */
+    boolean emptiesItsTopics(Part source) {
+        return restarts.contains(source) && review.input(source).isEmpty();
+    }
+
+    /** Returns true if it matters when the records of a topic arrived: for the rows that they met, or for the results that were sent. */
+    boolean needsItsOrder(String topic) {
+        return effects().hasBoundaryIn(topic)
+                || review.loadPlan.lookedUpBy(topic).stream().anyMatch(rows -> !review.canBeWrittenAgain(rows));
+    }
+
+    // ---------------------------------------------------------------- the description
 
     /** @param allowed the names of the obstacles that the user allows */
     Recalculation describe(Set<String> allowed) {
-        check();
         return new Recalculation(
                 review.differences((part, cause) -> restarts.contains(part) && isCause.test(part, cause)),
                 parts().stream().map(this::step).toList(),
-                obstacles.stream()
+                Obstacles.of(this).stream()
                         .filter(each -> !(each.canBeAllowed() && allowed.contains(each.name())))
                         .toList());
     }
@@ -365,7 +203,7 @@ final class RecalculationPlan {
                 new Step(
                         "read again",
                         part.toString(),
-                        review.input(part).isPresent() ? check().describe(part) : "what its origin still has");
+                        review.input(part).isPresent() ? rereads().describe(part) : "what its origin still has");
             case APPLICATION ->
                 new Step(
                         "recalculate",

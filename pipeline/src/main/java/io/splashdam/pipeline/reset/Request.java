@@ -93,6 +93,13 @@ public record Request(
                 : ((UnknownApplication) application).stateDirectory();
     }
 
+    /** Returns the consumer groups of the cluster without those of some parts, sorted. */
+    public Set<String> groupsBesides(List<Part> parts) {
+        Set<String> groups = new TreeSet<>(cluster.admin().groups().keySet());
+        parts.forEach(part -> groups.remove(part.group(pipelineId())));
+        return groups;
+    }
+
     /** Reads what the returns to savepoints have withdrawn. */
     public Withdrawal withdrawal() {
         return new Withdrawal(new PipelineRecords(cluster.logClient(), pipelineId()));

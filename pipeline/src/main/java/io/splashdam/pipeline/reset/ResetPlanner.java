@@ -25,7 +25,7 @@ final class ResetPlanner {
     private final Request request;
     private final Journal interrupted;
     private final Set<String> topics;
-    private final Set<String> groups;
+
     private final ResetOperation operation;
     private final TopicOwners owners;
     private final Plan plan =
@@ -40,7 +40,6 @@ final class ResetPlanner {
         this.request = request;
         this.interrupted = interrupted;
         this.topics = cluster.topics();
-        this.groups = cluster.admin().groups().keySet();
     }
 
     Plan plan() {
@@ -165,8 +164,7 @@ final class ResetPlanner {
     }
 
     private void noteOtherReaders() {
-        Set<String> others = new TreeSet<>(plan.journal().emptied().isEmpty() ? Set.of() : groups);
-        scope.parts().forEach(part -> others.remove(part.group(request.pipelineId())));
+        Set<String> others = plan.journal().emptied().isEmpty() ? Set.of() : request.groupsBesides(scope.parts());
         for (String group : others) {
             Set<String> read = new TreeSet<>(cluster.topicsReadByOther(group));
             read.retainAll(plan.journal().emptied().keySet());

@@ -131,9 +131,7 @@ final class Restore {
         applications.forEach(
                 part -> planApplication(part, owners.internalTopics(part).own()));
         graph.parts(part -> !part.isApplication()).forEach(this::planConnector);
-        Set<String> others = new TreeSet<>(cluster.admin().groups().keySet());
-        graph.parts().forEach(part -> others.remove(part.group(request.pipelineId())));
-        others.stream()
+        request.groupsBesides(graph.parts()).stream()
                 .filter(group -> !Collections.disjoint(cluster.topicsReadByOther(group), changed.keySet()))
                 .forEach(group -> report.note(
                         "group " + group + " also reads the outputs, and gets the results since the savepoint again"));
