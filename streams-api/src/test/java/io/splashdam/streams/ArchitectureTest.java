@@ -144,10 +144,14 @@ class ArchitectureTest {
     static final ArchRule onlyThePlannerAnalysesGraphs = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    ROOT + "engine.plan", ROOT + "engine.time", ROOT + "engine.topology", ROOT + "engine.changes")
+                    ROOT + "engine.plan",
+                    ROOT + "engine.time",
+                    ROOT + "engine.topology",
+                    ROOT + "engine.changes",
+                    ROOT + "engine.graph")
             .and()
             .haveNameNotMatching(
-                    ".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks|SubTopologyOrder|TopologyOutline)")
+                    ".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks|RecordPaths.*|SubTopologyOrder|TopologyOutline)")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(Upstream.class, Reachable.class);

@@ -7,6 +7,7 @@ import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.row.TopicWriters;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.graph.WritersFirst;
+import io.splashdam.streams.engine.pipeline.RecordPaths;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -164,6 +165,12 @@ public final class PartGraph {
     /** Returns the parts that have a topic among their {@linkplain Part#inputs inputs}. */
     public List<Part> readersOf(String topic) {
         return parts(part -> part.inputs().contains(topic));
+    }
+
+    /** Follows the records of topics through the operators of all applications. */
+    public RecordPaths paths() {
+        return new RecordPaths(
+                applications().stream().map(PipelineApplication::outline).toList());
     }
 
     /** Returns the parts that write their results to a topic. */

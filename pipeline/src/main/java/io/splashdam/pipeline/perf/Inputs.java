@@ -6,7 +6,7 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.ConnectorTypes;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PluginDefinition;
-import io.splashdam.pipeline.runtime.LoadPlan;
+import io.splashdam.pipeline.runtime.InputKinds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,19 +43,19 @@ final class Inputs {
         this.request = request;
         List<Input> inputs = inputs();
         checkNames(inputs.stream().map(Input::name).toList());
-        Set<String> lookups = new LoadPlan(graph, false).lookups();
+        var kinds = new InputKinds(graph, false);
         List<Input> sampled = inputs.stream()
                 .filter(each -> request.samples().containsKey(each.name()))
                 .toList();
         List<Input> events =
-                sampled.stream().filter(each -> !isLookup(each, lookups)).toList();
+                sampled.stream().filter(each -> !isLookup(each, kinds)).toList();
         List<Input> multiplied = events.isEmpty() ? sampled : events;
         multiply(multiplied);
-        inputs.stream().filter(each -> !multiplied.contains(each)).forEach(each -> keep(each, isLookup(each, lookups)));
+        inputs.stream().filter(each -> !multiplied.contains(each)).forEach(each -> keep(each, isLookup(each, kinds)));
     }
 
-    private boolean isLookup(Input input, Set<String> lookups) {
-        return lookups.contains(input.topic()) || graph.isOnlyTable(input.topic());
+    private boolean isLookup(Input input, InputKinds kinds) {
+        return kinds.fillsJoinedTable(input.topic()) || graph.isOnlyTable(input.topic());
     }
 
     private List<Input> inputs() {

@@ -42,7 +42,7 @@ final class MirroredRows {
                 .flatMap(application -> application.outline().valueReadersOf(topic.name()).stream())
                 .toList();
         RowChanges changes = RowChanges.of(Objects.requireNonNull(source.source()), input, topic, readers);
-        if (changes.hasOtherRows() || !review.loadPlan.isOnlyLookedUpByKey(topic.name())) {
+        if (changes.hasOtherRows() || !review.inputKinds.isOnlyLookedUpByKey(topic.name())) {
             return true;
         }
         return UnmatchedEvents.endsAtFirst(topic)
@@ -54,7 +54,7 @@ final class MirroredRows {
     /** An application can build a table from a stream of rows. */
     private boolean hasFurtherRows() throws IOException {
         SourceOffsets.Committed committed = review.committed(source);
-        return review.loadPlan.hasRows(topic.name())
+        return review.inputKinds.rows().contains(topic.name())
                 && input.edits().isEmpty()
                 && !committed.offsets().isEmpty()
                 && (committed.hasLaterRows()

@@ -180,7 +180,7 @@ final class RecalculationPlan {
     /** Returns true if it matters when the records of a topic arrived: for the rows that they met, or for the results that were sent. */
     boolean needsItsOrder(String topic) {
         return effects().hasBoundaryIn(topic)
-                || review.loadPlan.lookedUpBy(topic).stream().anyMatch(rows -> !review.canBeWrittenAgain(rows));
+                || review.inputKinds.lookedUpBy(topic).stream().anyMatch(rows -> !review.canBeWrittenAgain(rows));
     }
 
     // ---------------------------------------------------------------- the description

@@ -5,6 +5,7 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.OriginComparison;
 import io.splashdam.pipeline.reread.TopicRewrite;
+import io.splashdam.pipeline.runtime.RowTimes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,7 +82,7 @@ final class Rereads {
         new TopicRewrite(
                         review.topic(topic),
                         comparisonsOf(topic),
-                        review.loadPlan.marksOfFirstLoad(topic),
+                        RowTimes.ofFirstRows(review.inputKinds, topic),
                         new TopicBookmarks(review, topic))
                 .run(wait);
     }

@@ -23,7 +23,7 @@ import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.OriginComparison;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Request;
-import io.splashdam.pipeline.runtime.LoadPlan;
+import io.splashdam.pipeline.runtime.InputKinds;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.pipeline.task.SourceOffsets.Committed;
 import io.splashdam.pipeline.task.TopicHistory;
@@ -64,7 +64,7 @@ final class Review {
     final PartGraph graph;
 
     final PipelineRecords records;
-    final LoadPlan loadPlan;
+    final InputKinds inputKinds;
 
     private final Cluster cluster;
     private final Map<String, String> fingerprints;
@@ -94,7 +94,7 @@ final class Review {
         this.stored = new TreeMap<>(snapshot.all(Provenance.TYPE));
         this.replacing = snapshot.all(TargetReplacement.TYPE);
         this.entries = new TreeMap<>(stored);
-        this.loadPlan = new LoadPlan(definition().graph(), false);
+        this.inputKinds = new InputKinds(definition().graph(), false);
         this.committed = SourceOffsets.committed(cluster.logClient(), snapshot, topicsBySource());
         graph.parts().forEach(this::reviewInput);
         graph.parts().forEach(this::compareVersion);
@@ -111,7 +111,7 @@ final class Review {
         this.stored = other.stored;
         this.replacing = other.replacing;
         this.entries = other.entries;
-        this.loadPlan = other.loadPlan;
+        this.inputKinds = other.inputKinds;
         this.committed = other.committed;
         inputs.putAll(other.inputs);
         progress.putAll(other.progress);
@@ -441,7 +441,7 @@ final class Review {
     Map<String, Difference> updatedLookups() {
         return graph.parts().stream()
                 .filter(part -> input(part).isPresent() && !isMirror(part) && hasProgress(part))
-                .filter(part -> loadPlan.hasRows(topicOf(part).name()))
+                .filter(part -> inputKinds.rows().contains(topicOf(part).name()))
                 .collect(Collectors.toMap(part -> part.id(), part -> {
                     String text = "its new and changed rows apply from now on; to apply them to all events, use "
                             + Remedy.reread(part.id());
@@ -480,7 +480,7 @@ final class Review {
         return graph.parts().stream()
                 .filter(this::isMirror)
                 .map(part -> topicOf(part).name())
-                .filter(loadPlan::hasRows)
+                .filter(inputKinds.rows()::contains)
                 .toList();
     }
 

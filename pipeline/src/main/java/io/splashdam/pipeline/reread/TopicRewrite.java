@@ -22,7 +22,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -55,7 +54,7 @@ public final class TopicRewrite {
     private final InputTopic topic;
     private final LogClient logClient;
     private final List<OriginComparison> sources;
-    private final Optional<List<Header>> rowMarks;
+    private final List<Header> rowMarks;
     private final Bookmarks bookmarks;
 
     /** Waits for a condition, and throws if the pipeline has been stopped. */
@@ -71,9 +70,8 @@ public final class TopicRewrite {
         SourceRecord copyOf(long offset, SourceRecord record);
     }
 
-    /** @param rowMarks the headers with which rows precede all events; absent unless events look up the records of the topic */
-    public TopicRewrite(
-            InputTopic topic, List<OriginComparison> sources, Optional<List<Header>> rowMarks, Bookmarks bookmarks) {
+    /** @param rowMarks the headers with which rows precede all events; empty unless events look up the records of the topic */
+    public TopicRewrite(InputTopic topic, List<OriginComparison> sources, List<Header> rowMarks, Bookmarks bookmarks) {
         this.topic = topic;
         this.logClient = topic.cluster().logClient();
         this.sources = sources;
@@ -141,7 +139,9 @@ public final class TopicRewrite {
                 SourceOffsets.restart(topic.records(), source.name(), each.offsets(), false);
                 SourceConnector once = Objects.requireNonNull(source.source()).once();
                 runner.source(source.name(), topic.name(), once, source.settings());
-                rowMarks.ifPresent(marks -> hold.markWith(source.name(), () -> marks));
+                if (!rowMarks.isEmpty()) {
+                    hold.markWith(source.name(), () -> rowMarks);
+                }
             }
             hold.release();
             wait.until(() -> {
@@ -158,14 +158,14 @@ public final class TopicRewrite {
     private RewriteProgress merge(RewriteProgress begun, OutputTransaction transaction) {
         RewriteProgress progress = begun;
         if (progress.step() == Step.COPY_FIRST) {
-            if (rowMarks.isPresent()) {
+            if (!rowMarks.isEmpty()) {
                 copy(progress, transaction, (offset, row) -> isFirstRow(row) ? asFirstRow(row) : null);
             } else {
                 copyOldEvents(progress, transaction);
             }
             progress = store(progress.copying(Step.COPY_REST, progress.ends()));
         }
-        if (rowMarks.isPresent()) {
+        if (!rowMarks.isEmpty()) {
             copy(progress, transaction, (offset, row) -> isReplaced(row) || isFirstRow(row) ? null : unchanged(row));
         } else {
             copyNewEvents(progress, transaction);
@@ -174,8 +174,7 @@ public final class TopicRewrite {
     }
 
     private boolean isFirstRow(SourceRecord row) {
-        return !isReplaced(row)
-                && LoadHeader.timeMs(row.headers(), true) == LoadHeader.timeMs(rowMarks.orElseThrow(), true);
+        return !isReplaced(row) && LoadHeader.timeMs(row.headers(), true) == LoadHeader.timeMs(rowMarks, true);
     }
 
     /** Such a row precedes all bookmarks. */

@@ -79,7 +79,7 @@ public final class LimitedRun {
 
     /** Lets the sources of further topics copy their existing data, and limits these topics to what they have then. */
     public void addWholeTopics(Set<String> topics, boolean isEnding) throws InterruptedException {
-        PipelineLoad.copyOnly(topics, instance, isEnding);
+        new StartOrder(instance, isEnding).copyOnly(topics);
         LogClient log = instance.logClient();
         for (String topic : topics) {
             List<TopicPartition> partitions = IntStream.range(0, log.partitionCount(topic))
@@ -102,7 +102,9 @@ public final class LimitedRun {
      * @param isDoneElsewhere returns true if another instance has lifted its limit
      */
     public void process(boolean closesWindows, BooleanSupplier isDoneElsewhere) throws InterruptedException {
-        new ReplayOrder(parts, new LoadPlan(parts, false), instance, apps).onRowsLoaded();
+        var kinds = new InputKinds(parts, false);
+        new ReplayOrder(parts, kinds, instance.logClient(), apps)
+                .onRowsCopied(kinds.mergedEvents().isEmpty());
         drain(List.of(), Goal.END, isDoneElsewhere);
         if (closesWindows && apps.stream().allMatch(ManagedApplication::hasAllTasks)) {
             drain(List.of(), Goal.CLOSED_WINDOWS, isDoneElsewhere);

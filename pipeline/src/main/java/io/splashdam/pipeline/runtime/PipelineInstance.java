@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -245,12 +246,7 @@ public final class PipelineInstance implements AutoCloseable {
 
     /** Waits until all stores have been restored, and all connectors are open. Names the slow parts at intervals that double. */
     public void awaitOpen() throws InterruptedException {
-        long beginNs = System.nanoTime();
-        for (long reportNs = SLOW_START_NS;
-                !await(this::isOpen, Duration.ofNanos(beginNs + reportNs - System.nanoTime()));
-                reportNs *= 2) {
-            log.warn("After {} s, the start still waits for {}", reportNs / 1_000_000_000, starting());
-        }
+        awaitNamed(this::isOpen, this::starting);
         paused.onOpen();
     }
 
@@ -271,7 +267,7 @@ public final class PipelineInstance implements AutoCloseable {
 
     /** Lets the sources copy the existing data that has to come first, and then lets all records flow. */
     public void loadAndRelease(boolean isService) throws InterruptedException {
-        PipelineLoad.run(parts, this, !isService);
+        new StartOrder(this, !isService).run();
         release();
         if (isService) {
             plugins.beginService();
@@ -390,16 +386,26 @@ public final class PipelineInstance implements AutoCloseable {
         return signals.await(checked, RECHECK_MS, TimeUnit.NANOSECONDS.convert(timeout));
     }
 
-    /** Waits for the load of the start. A failure can prolong it without a limit, so HTTP sources then no longer wait for its end. */
-    boolean awaitInLoad(Condition condition, Duration timeout) throws InterruptedException {
-        return await(
+    /** Waits without a limit, and logs what is missing at intervals that double. */
+    private void awaitNamed(Condition condition, Supplier<String> missing) throws InterruptedException {
+        long beginNs = System.nanoTime();
+        for (long reportNs = SLOW_START_NS;
+                !await(condition, Duration.ofNanos(beginNs + reportNs - System.nanoTime()));
+                reportNs *= 2) {
+            log.warn("After {} s, the start still waits for {}", reportNs / 1_000_000_000, missing.get());
+        }
+    }
+
+    /** Waits for the sources or tables of a start. A failure can prolong that without a limit, so HTTP sources then no longer wait. */
+    void awaitInStart(Condition condition, Supplier<String> missing) throws InterruptedException {
+        awaitNamed(
                 () -> {
                     if (hasFailingPart()) {
                         connectors.hold().releaseReceivers();
                     }
                     return condition.holds();
                 },
-                timeout);
+                missing);
     }
 
     /** Returns true if a part is paused after a failure, or a source retries. */

@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.runtime;
 
+import static io.splashdam.streams.engine.time.LoadHeader.NONE;
+
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PartGraph;
@@ -7,12 +9,9 @@ import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.runtime.RunBoundaries.Boundary;
 import io.splashdam.pipeline.runtime.RunBoundaries.Input;
 import io.splashdam.pipeline.task.SourceOffsets;
-import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
-import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.time.ReplayTimes.Rule;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -38,145 +37,131 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplayOrder {
     private static final Logger log = LoggerFactory.getLogger(ReplayOrder.class);
-    private static final long NONE = -1;
 
     private final PartGraph parts;
-    private final LoadPlan plan;
-    private final LookupInputs lookups;
+    private final InputKinds kinds;
     private final LogClient logClient;
     private final RunBoundaries boundaries;
-    private final List<ManagedApplication> apps;
     private final List<ManagedApplication> running;
     private final List<Input> rows;
     private final List<Input> events;
     private final List<Input> inputs;
+    private final boolean needsEventTimes;
 
     /** The greatest logical time of the rows that sources had copied before this start. */
     private final long copiedBeforeMs;
 
-    /** Begins with the present applications, in their order. */
-    private List<InputHistory> histories = List.of();
-
+    /** True if the applications of this run order their inputs by the boundaries. */
     private boolean isApplied;
 
     /** @param running the applications that get the times, and then fetch records */
-    ReplayOrder(PartGraph parts, LoadPlan plan, PipelineInstance instance, List<ManagedApplication> running) {
-        this.running = running;
+    ReplayOrder(PartGraph parts, InputKinds kinds, LogClient logClient, List<ManagedApplication> running) {
         this.parts = parts;
-        this.plan = plan;
-        this.lookups = new LookupInputs(parts, plan);
-        this.logClient = instance.logClient();
+        this.kinds = kinds;
+        this.logClient = logClient;
         this.boundaries = new RunBoundaries(logClient, parts.id());
-        this.apps = instance.apps();
-        this.events =
-                parts.applications().stream().anyMatch(ReplayOrder::isByTime) ? inputs(lookups.events) : List.of();
-        this.rows = events.isEmpty() ? List.of() : inputs(lookups.rows);
+        this.running = running;
+        this.events = parts.applications().stream().anyMatch(ReplayOrder::isByTime)
+                ? inputs(kinds.joiningEvents())
+                : List.of();
+        this.rows = events.isEmpty() ? List.of() : inputs(kinds.joinedRows());
         this.inputs = Stream.concat(rows.stream(), events.stream()).toList();
+        this.needsEventTimes = topics(events).stream().anyMatch(kinds::needsEventTimes);
         this.copiedBeforeMs = copiedMs();
     }
 
     private static boolean isByTime(PipelineApplication app) {
-        return TaskOrder.isByTime(app.config().originals());
+        return app.outline().isOrderedByTime();
     }
 
-    private List<Input> inputs(Set<String> topics) {
+    private List<Input> inputs(Collection<String> topics) {
         return topics.stream()
-                .map(topic -> new Input(topic, lookups.origins(topic), idOf(lookups.origins(topic))))
+                .map(topic -> {
+                    List<String> origins = kinds.origins(topic);
+                    String id = origins.stream().map(logClient::topicId).collect(Collectors.joining(","));
+                    return new Input(topic, origins, id);
+                })
                 .toList();
     }
 
-    private String idOf(List<String> topics) {
-        return topics.stream().map(logClient::topicId).collect(Collectors.joining(","));
+    private static List<String> topics(List<Input> some) {
+        return some.stream().map(Input::topic).toList();
     }
 
-    /** Called when the sources have copied the rows of this start, and before any application continues. */
-    synchronized void onRowsLoaded() {
-        if (events.isEmpty()) {
-            publish();
-            return;
+    /**
+     * Called when the sources have copied the rows of this start, and before any application continues.
+     *
+     * @param runsNow true if the applications run before any source copies events
+     */
+    synchronized void onRowsCopied(boolean runsNow) {
+        if (!events.isEmpty()) {
+            ProcessedInput processed = read();
+            long earlierMs = newestRowMs(copiedBeforeMs, processed);
+            boolean hasNewRows = hasNewRecords(rows, processed);
+            boolean rowsComeAlone = runsNow && !hasNewRecords(events, processed);
+            if (hasNewRows || earlierMs > lastMs()) {
+                addBoundary(earlierMs, rowsComeAlone, processed);
+            }
+            // Events that share a boundary lose their order in time, so a run applies the boundaries only if it needs
+            // them.
+            isApplied = (hasNewRows && !rowsComeAlone)
+                    || topics(inputs).stream().anyMatch(kinds::isChained)
+                    || inputs.stream().anyMatch(input -> isReadAgain(input, processed));
+            warnOfLostOrder(processed);
         }
-        read();
-        long earlierMs = newestRowMs(copiedBeforeMs);
-        boolean hasNewRows = rows.stream().anyMatch(this::hasUnread);
-        boolean hasNewEvents = events.stream().anyMatch(this::hasUnread);
-        if (hasNewRows || earlierMs > lastMs()) {
-            // Rows of producers are merged by time with events that are in the log too.
-            addBoundary(earlierMs, plan.events.isEmpty() && !hasNewEvents);
-        }
-        // Otherwise the start itself lets the applications process the rows first.
-        boolean readsRowsAlone = !hasNewEvents && (plan.events.isEmpty() || plan.canReadRowsAlone);
-        isApplied = lookups.isChained
-                || (hasNewRows && !readsRowsAlone)
-                || inputs.stream().anyMatch(this::isReadAgain);
-        warnOfLostOrder();
         publish();
     }
 
-    private void warnOfLostOrder() {
+    private void warnOfLostOrder(ProcessedInput processed) {
         String risk =
                 "The replay orders {} by event time, because {}. A backdated event can miss a row of {} that arrived after the event's time."
                         + " For exact joins, give all these tables event times and versioned stores";
-        if (lookups.needsEventTimes && histories.stream().anyMatch(InputHistory::isReplaying) && hasLiveRows()) {
-            log.warn(risk, lookups.events, "a table with event times needs that", lookups.rows);
-        } else if (events.stream().anyMatch(this::isWrittenAgain)
+        boolean hasLiveRows = copiedBeforeMs > lastMs()
+                || topics(rows).stream().anyMatch(topic -> kinds.hasRowsOfProducers(topic) || kinds.isOfPlugin(topic));
+        if (needsEventTimes && processed.isReplaying() && hasLiveRows) {
+            log.warn(risk, topics(events), "a table with event times needs that", topics(rows));
+        } else if (events.stream().anyMatch(input -> isWrittenAgain(input, processed))
                 && rows.stream().anyMatch(input -> !boundaries.of(input).isEmpty())) {
-            log.warn(risk, lookups.events, "events are read again from their origin", lookups.rows);
+            log.warn(risk, topics(events), "events are read again from their origin", topics(rows));
         }
     }
 
     /** Called when the existing input is in the log. Later events meet the rows that were written before them. */
-    synchronized void onLoaded(boolean isEnding) {
-        boolean getsRows = !lookups.ofProducers.isEmpty() || !(isEnding || plan.marksLaterRows);
+    synchronized void onStarted(boolean isEnding) {
+        boolean getsRowsWithTimestamps =
+                topics(rows).stream().anyMatch(kinds::hasRowsOfProducers) || !(isEnding || kinds.movesLiveRows());
         for (Input input : events) {
-            boolean isNeeded = getsRows && lookups.hasEventTime(input.topic());
+            boolean isNeeded = getsRowsWithTimestamps && kinds.paths.hasEventTimes(input.topic());
             boundaries.setLive(input, isNeeded ? ends(input) : List.of());
         }
         boundaries.write();
     }
 
     /** Called before a running source writes rows that follow all events in the log. */
-    synchronized void onLaterRows() {
+    synchronized void beforeLiveRows() {
         if (events.isEmpty()) {
             return;
         }
-        read();
-        if (events.stream().anyMatch(this::hasProcessedMore)) {
-            addBoundary(newestRowMs(copiedMs()), false);
+        ProcessedInput processed = read();
+        if (events.stream().anyMatch(input -> hasProcessedMore(input, processed))) {
+            addBoundary(newestRowMs(copiedMs(), processed), false, processed);
             publish();
         }
     }
 
-    private void read() {
+    private ProcessedInput read() {
         boundaries.read(inputs);
-        List<String> ids = new ArrayList<>();
-        histories = new ArrayList<>();
-        for (PipelineApplication app : parts.applications()) {
-            ids.add(app.config().applicationId());
-            histories.add(InputHistory.read(logClient, app.config().applicationId()));
-        }
-        // A renamed or removed application counts until the present ones have processed as much.
-        for (String id : boundaries.readers()) {
-            InputHistory former = ids.contains(id) ? null : InputHistory.read(logClient, id);
-            if (former != null && isAhead(former)) {
-                ids.add(id);
-                histories.add(former);
-            }
-        }
-        boundaries.setReaders(ids);
-    }
-
-    private boolean isAhead(InputHistory former) {
-        return inputs.stream()
-                .flatMap(this::partitions)
-                .anyMatch(partition -> histories.stream()
-                        .allMatch(history -> history.processed(partition) < former.processed(partition)));
+        var processed = new ProcessedInput(parts, kinds, logClient);
+        boundaries.readers().forEach(id -> processed.addIfAhead(id, topics(inputs)));
+        boundaries.setReaders(processed.applicationIds());
+        return processed;
     }
 
     private void publish() {
         boundaries.write();
         var ranges = boundaries.ranges(isApplied ? inputs : List.of());
         for (ManagedApplication app : running) {
-            app.replayTimes().set(isByTime(parts.applications().get(apps.indexOf(app))) ? ranges : Map.of());
+            app.replayTimes().set(isByTime(parts.applications().get(parts.indexOf(app.id()))) ? ranges : Map.of());
         }
     }
 
@@ -184,13 +169,13 @@ final class ReplayOrder {
      * Adds a boundary behind the processed records.
      *
      * @param earlierMs the greatest logical time of the rows before the boundary
-     * @param precedeEvents true if the unread rows of producers precede all unread events
+     * @param rowsComeAlone true if the new rows of producers precede all new events. Otherwise they are merged by time
      */
-    private void addBoundary(long earlierMs, boolean precedeEvents) {
-        long rowsMs = Math.max(reachedMs(), Math.max(earlierMs, lastMs())) + 1;
+    private void addBoundary(long earlierMs, boolean rowsComeAlone, ProcessedInput processed) {
+        long rowsMs = Math.max(processed.newestEventMs(topics(events)), Math.max(earlierMs, lastMs())) + 1;
         List<Input> moved = rows.stream()
-                .filter(input -> precedeEvents && lookups.ofProducers.contains(input.topic()))
-                .filter(input -> lookups.onlyFillsTables(input.topic()) && hasUnread(input))
+                .filter(input -> rowsComeAlone && kinds.hasRowsOfProducers(input.topic()))
+                .filter(input -> kinds.onlyFillsTables(input.topic()) && hasNewRecords(List.of(input), processed))
                 .toList();
         if (rowsMs == 0 && moved.isEmpty()) {
             return;
@@ -203,21 +188,23 @@ final class ReplayOrder {
                 }
             }
         }
-        long eventsMs = Math.max(rowsMs, lookups.needsEventTimes ? NONE : copiedMs()) + 1;
+        long eventsMs = Math.max(rowsMs, needsEventTimes ? NONE : copiedMs()) + 1;
         for (Input input : rows) {
-            // Rows that look up other rows follow them.
-            long timeMs = Math.max(rowsMs, plan.timeMs(input.topic(), any -> rowsMs, any -> 0));
+            long timeMs = rowsMs + (kinds.canMoveInTime(input.topic()) ? kinds.delayMs(input.topic()) : 0);
             eventsMs = Math.max(eventsMs, timeMs + 1);
+            List<Long> starts = newStarts(input, processed);
+            boolean hasFirstRows =
+                    kinds.isCopied(input.topic()) && starts.stream().allMatch(start -> start == 0);
             if (moved.contains(input)) {
-                boundaries.add(input, Rule.EXACTLY, timeMs, processed(input));
+                boundaries.add(input, Rule.EXACTLY, timeMs, starts);
                 boundaries.add(input, Rule.AT_LEAST, timeMs + 1, ends(input));
-            } else if (!isFirstLoad(input)) {
-                boundaries.add(input, Rule.AT_LEAST, timeMs, processed(input));
+            } else if (!hasFirstRows) {
+                boundaries.add(input, Rule.AT_LEAST, timeMs, starts);
             }
         }
         for (Input input : events) {
-            if (!isWrittenAgain(input)) {
-                boundaries.add(input, Rule.AT_LEAST, eventsMs, processed(input));
+            if (!isWrittenAgain(input, processed)) {
+                boundaries.add(input, Rule.AT_LEAST, eventsMs, newStarts(input, processed));
             }
         }
     }
@@ -230,69 +217,39 @@ final class ReplayOrder {
                 .reduce(NONE, Math::max);
     }
 
-    /** Returns the time of the newest processed event. As in {@link RowTimes}, the events of sources decide if there are any. */
-    private long reachedMs() {
-        long ofSourcesMs =
-                reachedMs(lookups.events.stream().filter(plan.written::contains).toList());
-        return ofSourcesMs != NONE ? ofSourcesMs : reachedMs(lookups.events);
-    }
-
-    private long reachedMs(Collection<String> topics) {
-        long newestMs = histories.stream()
-                .flatMapToLong(history -> topics.stream().mapToLong(history::reachedMs))
-                .reduce(NONE, Math::max);
-        return Math.min(newestMs, System.currentTimeMillis());
-    }
-
-    /** Returns the greatest logical time of the earlier rows, given that of the sources' rows. */
-    private long newestRowMs(long ofSourcesMs) {
-        return lookups.needsEventTimes ? NONE : Math.max(ofSourcesMs, reachedMs(orderedByTimestamps()));
-    }
-
-    /** Returns the topics of producers and plugins whose rows have been processed by their timestamps since the last boundary. */
-    private List<String> orderedByTimestamps() {
+    /** Returns the greatest logical time of the earlier rows. Those of producers and running plugins have kept their timestamps. */
+    private long newestRowMs(long ofSourcesMs, ProcessedInput processed) {
         boolean wasLive = events.stream().anyMatch(input -> boundaries.live(input) != null);
-        return rows.stream()
-                .filter(this::hasProcessedMore)
+        List<String> withTimestamps = rows.stream()
+                .filter(input -> hasProcessedMore(input, processed))
                 .map(Input::topic)
-                .filter(topic -> lookups.ofProducers.contains(topic) || (wasLive && plan.ofPlugins.contains(topic)))
+                .filter(topic -> kinds.hasRowsOfProducers(topic) || (wasLive && kinds.isOfPlugin(topic)))
                 .toList();
+        return needsEventTimes ? NONE : Math.max(ofSourcesMs, processed.newestMs(withTimestamps));
     }
 
-    private boolean hasLiveRows() {
-        return !lookups.ofProducers.isEmpty() || !plan.ofPlugins.isEmpty() || copiedBeforeMs > lastMs();
-    }
-
-    /** Returns the greatest logical time of the rows that sources have copied. The rows of a first load do not count. */
+    /** Returns the greatest logical time of the rows that sources have copied. Their first rows do not count. */
     private long copiedMs() {
-        List<String> topics = rows.stream().map(Input::topic).toList();
-        long newestMs = plan.sourcesOf(topics).stream()
+        long newestMs = kinds.sourcesOf(topics(rows)).stream()
                 .map(ConnectorDefinition::name)
                 .mapToLong(source -> SourceOffsets.newestRowMs(logClient, parts.id(), List.of(source)))
                 .reduce(NONE, Math::max);
         return newestMs <= rows.size() ? NONE : Math.min(newestMs, System.currentTimeMillis());
     }
 
-    private boolean isFirstLoad(Input input) {
-        return plan.written.contains(input.topic()) && processed(input).stream().allMatch(start -> start == 0);
-    }
-
-    /** Returns true if a topic has been emptied since its records were processed. Its new records are ordered as in a fresh run. */
-    private boolean isWrittenAgain(Input input) {
-        return input.origins().stream()
-                .anyMatch(origin -> histories.stream().anyMatch(history -> history.isWrittenAgain(origin)));
+    /** The records of a topic that has been emptied are ordered as in a fresh run. */
+    private static boolean isWrittenAgain(Input input, ProcessedInput processed) {
+        return input.origins().stream().anyMatch(processed::isWrittenAgain);
     }
 
     /** Returns the start of the records that no application has ever processed, and that are behind the last boundary. */
-    private List<Long> processed(Input input) {
+    private List<Long> newStarts(Input input, ProcessedInput processed) {
         List<Long> last = lastStarts(input);
         if (input.isDerived()) {
-            return List.of(Math.max(last.get(0), reachedMs(input.origins()) + 1));
+            return List.of(Math.max(last.get(0), processed.newestMs(input.origins()) + 1));
         }
-        return partitions(input)
-                .map(partition -> histories.stream()
-                        .mapToLong(history -> history.processed(partition))
-                        .reduce(last.get(partition.partition()), Math::max))
+        return partitions(input).stream()
+                .map(partition -> Math.max(last.get(partition.partition()), processed.offset(partition)))
                 .toList();
     }
 
@@ -303,42 +260,36 @@ final class ReplayOrder {
                 .toList();
     }
 
-    private boolean hasProcessedMore(Input input) {
-        return !processed(input).equals(lastStarts(input));
-    }
-
     /** Returns the start of the records that are not in the log yet. */
     private List<Long> ends(Input input) {
         if (input.isDerived()) {
             return List.of(System.currentTimeMillis());
         }
-        Map<TopicPartition, Long> ends =
-                logClient.logEndOffsets(partitions(input).collect(Collectors.toSet()));
-        return partitions(input).map(each -> ends.getOrDefault(each, 0L)).toList();
+        Map<TopicPartition, Long> ends = logClient.logEndOffsets(Set.copyOf(partitions(input)));
+        return partitions(input).stream()
+                .map(each -> ends.getOrDefault(each, 0L))
+                .toList();
     }
 
-    private boolean hasUnread(Input input) {
-        return input.origins().stream().anyMatch(topic -> {
-            Input origin = new Input(topic, List.of(topic), idOf(List.of(topic)));
-            List<Long> processed = processed(origin);
+    private boolean hasProcessedMore(Input input, ProcessedInput processed) {
+        return !newStarts(input, processed).equals(lastStarts(input));
+    }
+
+    private boolean hasNewRecords(List<Input> some, ProcessedInput processed) {
+        return some.stream().flatMap(input -> inputs(input.origins()).stream()).anyMatch(origin -> {
+            List<Long> starts = newStarts(origin, processed);
             List<Long> ends = ends(origin);
-            return IntStream.range(0, ends.size()).anyMatch(number -> ends.get(number) > processed.get(number));
+            return IntStream.range(0, ends.size()).anyMatch(number -> ends.get(number) > starts.get(number));
         });
     }
 
     /** Returns true if a reader of a topic has yet to reach the processed records, or the last boundary. */
-    private boolean isReadAgain(Input input) {
-        List<Long> processed = processed(input);
-        return IntStream.range(0, apps.size())
-                .filter(app -> plan.paths.isReadByTasks(
-                        input.topic(), parts.applications().get(app)))
-                .mapToObj(histories::get)
-                .anyMatch(history -> partitions(input)
-                        .anyMatch(partition -> history.committed(partition) < processed.get(partition.partition())));
+    private boolean isReadAgain(Input input, ProcessedInput processed) {
+        List<Long> starts = newStarts(input, processed);
+        return partitions(input).stream().anyMatch(each -> processed.isBehind(each, starts.get(each.partition())));
     }
 
-    private Stream<TopicPartition> partitions(Input input) {
-        return IntStream.range(0, logClient.partitionCount(input.topic()))
-                .mapToObj(number -> new TopicPartition(input.topic(), number));
+    private List<TopicPartition> partitions(Input input) {
+        return ProcessedInput.partitions(List.of(input.topic()), logClient);
     }
 }

@@ -1,141 +1,134 @@
 package io.splashdam.pipeline.runtime;
 
+import static io.splashdam.streams.engine.time.LoadHeader.NONE;
+
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PartGraph;
-import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.task.SourceOffsets;
-import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.pipeline.RecordPaths.Lookup;
 import io.splashdam.streams.engine.time.LoadHeader;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.header.Header;
 
 /**
- * Gives the rows without event times their logical time: they follow the events that have been processed, and the rows that
- * they look up (ADR 179). Must be created while the applications are paused. Thread-safe.
+ * Gives the rows that sources copy their logical time, in a header (ADR 224). The first rows of a topic have the time 0. Later rows
+ * directly follow the newest event that has been processed. Must be created while the applications are paused. Thread-safe.
  */
-final class RowTimes {
+public final class RowTimes {
     private final PartGraph parts;
-    private final LoadPlan plan;
+    private final InputKinds kinds;
     private final LogClient logClient;
-    private final Set<String> firstLoads;
-    private final Runnable beforeLaterRows;
-    private final boolean isNew;
-    private final long reachedMs;
+    private final Runnable beforeLiveRows;
+    private final boolean isNewPipeline;
+    private final Set<String> newTopics;
 
-    /** The time of the rows that this start loads, or {@link LoadHeader#NONE}, by topic. */
-    private final Map<String, Long> loadMs = new HashMap<>();
+    /** Without such events, the timestamps give the right order. */
+    private final Set<String> oldEvents;
 
-    /** @param beforeLaterRows is called before rows get a time that follows all events in the log */
-    RowTimes(PartGraph parts, LoadPlan plan, LogClient logClient, Runnable beforeLaterRows) {
-        this.beforeLaterRows = beforeLaterRows;
+    private final long afterEventsMs;
+    private final Map<String, List<Header>> ofStart = new HashMap<>();
+    private final boolean movesLiveRows;
+
+    /** Each row of these topics needs a logical time. Only then does it hold its windows open while newer rows overtake it. */
+    private final Set<String> beforeWindows;
+
+    /** @param beforeLiveRows is called before a running source writes rows that follow all events in the log */
+    RowTimes(PartGraph parts, InputKinds kinds, LogClient logClient, Runnable beforeLiveRows) {
         this.parts = parts;
-        this.plan = plan;
+        this.kinds = kinds;
         this.logClient = logClient;
-        // A first load that was interrupted continues, because no application has processed a record.
-        this.isNew = parts.applications().stream().allMatch(this::isNew);
-        this.firstLoads = plan.awaited().stream()
-                .filter(topic -> isNew || !logClient.hasRecords(topic))
-                .collect(Collectors.toSet());
-        this.reachedMs = readReachedMs();
-        for (String topic : plan.rows) {
-            loadMs.put(topic, plan.timeMs(topic, each -> firstLoads.contains(each) ? 0 : reachedMs, this::newestMs));
-        }
+        this.beforeLiveRows = beforeLiveRows;
+        // A first start that was interrupted continues, because no application has processed a record.
+        this.isNewPipeline =
+                parts.applications().stream().allMatch(app -> isNew(app.config().applicationId()));
+        this.newTopics =
+                kinds.topics(topic -> kinds.isCopied(topic) && (isNewPipeline || !logClient.hasRecords(topic)));
+        this.oldEvents = kinds.oldEvents();
+        var processed = new ProcessedInput(parts, kinds, logClient);
+        this.afterEventsMs = oldEvents.isEmpty() ? NONE : processed.newestEventMs(oldEvents) + 1;
+        kinds.rows().forEach(topic -> ofStart.put(topic, headers(kinds, topic, startMs(topic, processed))));
+        this.movesLiveRows = kinds.movesLiveRows();
+        this.beforeWindows = kinds.topics(kinds::movesThroughWindows);
     }
 
-    private boolean isNew(PipelineApplication app) {
-        String id = app.config().applicationId();
-        return logClient.latestCommittedOffsets(id).values().stream().allMatch(offset -> offset <= 0)
-                && ResetMarker.generation(logClient, id).isEmpty();
+    private boolean isNew(String applicationId) {
+        return logClient.latestCommittedOffsets(applicationId).values().stream().allMatch(offset -> offset <= 0)
+                && ResetMarker.generation(logClient, applicationId).isEmpty();
     }
 
-    /** Returns the time that follows the processed events. After a reset, the history keeps its earlier rows. */
-    private long readReachedMs() {
-        if (plan.oldEvents.isEmpty()) {
-            return LoadHeader.NONE;
+    /** Returns the time of the rows that this start copies, or {@link LoadHeader#NONE} if they keep their timestamps. */
+    private long startMs(String topic, ProcessedInput processed) {
+        if (!kinds.canMoveInTime(topic)) {
+            return NONE;
         }
-        // A file of yesterday has to find its rows beside the live events of producers.
-        long ofSourcesMs =
-                nextMs(plan.oldEvents.stream().filter(plan.written::contains).toList(), ResetMarker::reachedMs);
-        return ofSourcesMs > 0 ? ofSourcesMs : nextMs(plan.oldEvents, ResetMarker::reachedMs);
+        List<Long> followed = new ArrayList<>(List.of(earliestMs(topic)));
+        for (Lookup other : kinds.predecessors(topic)) {
+            followed.add(earliestMs(other.topic()));
+            followed.add(newestRowMs(other.topic(), processed));
+        }
+        return followed.contains(NONE) ? NONE : Collections.max(followed) + kinds.delayMs(topic);
+    }
+
+    private long earliestMs(String topic) {
+        return newTopics.contains(topic) ? 0 : afterEventsMs;
     }
 
     /** Returns the greatest logical time of the rows that a topic has from earlier runs, or {@link LoadHeader#NONE}. */
-    private long newestMs(String topic) {
-        if (firstLoads.contains(topic)) {
+    private long newestRowMs(String topic, ProcessedInput processed) {
+        if (newTopics.contains(topic)) {
             return 0;
         }
-        List<String> sources = plan.sourcesOf(List.of(topic)).stream()
+        List<String> sources = kinds.sourcesOf(List.of(topic)).stream()
                 .map(ConnectorDefinition::name)
                 .toList();
-        long recordedMs = plan.ofPlugins.contains(topic)
-                ? LoadHeader.NONE
-                : SourceOffsets.newestRowMs(logClient, parts.id(), sources);
-        if (recordedMs != LoadHeader.NONE) {
-            return recordedMs;
+        long recordedMs = kinds.isOfPlugin(topic) ? NONE : SourceOffsets.newestRowMs(logClient, parts.id(), sources);
+        // Plugins record nothing. The times of their rows are known when these have been processed.
+        return recordedMs != NONE || processed.hasBacklog(List.of(topic))
+                ? recordedMs
+                : processed.newestMs(List.of(topic)) + 1;
+    }
+
+    /** Returns the topics of the sources and plugins that copy their data for the first time. */
+    Set<String> newTopics() {
+        return newTopics;
+    }
+
+    /** Returns true if all rows precede even the oldest event. Each process of a start finds the same. */
+    boolean precedeAllEvents() {
+        return isNewPipeline && kinds.rows().stream().allMatch(kinds::canMoveInTime);
+    }
+
+    /** Returns the headers for the existing data that a source or plugin copies into a topic. */
+    List<Header> ofStart(String topic) {
+        return ofStart.getOrDefault(topic, List.of());
+    }
+
+    /** Returns the headers for the rows that a source copies now, after its existing data. Reads from the log. */
+    List<Header> ofLiveRows(String topic) {
+        if (movesLiveRows) {
+            var processed = new ProcessedInput(parts, kinds, logClient);
+            // The rows must not overtake unread events.
+            if (!processed.hasBacklog(oldEvents)) {
+                beforeLiveRows.run();
+                return headers(kinds, topic, Math.max(afterEventsMs, processed.newestMs(oldEvents) + 1));
+            }
         }
-        // Plugins record nothing, for example. The times of such rows are known when these have been processed.
-        return hasUnread(Set.of(topic)) ? LoadHeader.NONE : nextMs(List.of(topic), ResetMarker::committedMs);
+        return headers(kinds, topic, beforeWindows.contains(topic) ? System.currentTimeMillis() : NONE);
     }
 
-    /** Returns the time that follows the newest processed record of some topics, or 0. */
-    private long nextMs(
-            Collection<String> inputs, BiFunction<LogClient, String, Map<String, Long>> timesOfApplication) {
-        long latestMs = parts.applications().stream()
-                .map(app -> timesOfApplication.apply(logClient, app.config().applicationId()))
-                .flatMapToLong(times -> inputs.stream().mapToLong(topic -> times.getOrDefault(topic, -1L)))
-                .reduce(-1, Math::max);
-        return Math.min(latestMs, System.currentTimeMillis()) + 1;
+    /** Returns the headers with which the rows of a topic precede all events. There are none if its records keep their timestamps. */
+    public static List<Header> ofFirstRows(InputKinds kinds, String topic) {
+        return headers(kinds, topic, kinds.canMoveInTime(topic) ? kinds.delayMs(topic) : NONE);
     }
 
-    /** Returns the awaited topics that are loaded for the first time. */
-    Set<String> firstLoads() {
-        return firstLoads;
-    }
-
-    /** Returns true if the rows that this start loads precede even the oldest event. */
-    boolean precedesAll(String topic) {
-        return plan.canMark(topic, firstLoads);
-    }
-
-    /** Returns true if no application has ever processed a record, and all rows precede even the oldest event. */
-    boolean isFirstStartInOrder() {
-        return isNew && plan.rows.stream().allMatch(this::precedesAll);
-    }
-
-    /** Returns the headers for the records that this start loads into a topic. */
-    List<Header> ofLoad(String topic) {
-        return headers(topic, loadMs.getOrDefault(topic, LoadHeader.NONE));
-    }
-
-    /** Returns the headers for the rows that a source copies now, after its load. Reads from the log. */
-    List<Header> ofLaterRows(String topic) {
-        // The rows must not overtake unread events.
-        if (plan.marksLaterRows && !hasUnread(plan.oldEvents)) {
-            beforeLaterRows.run();
-            return headers(topic, Math.max(reachedMs, nextMs(plan.oldEvents, ResetMarker::committedMs)));
-        }
-        return plan.beforeWindows.contains(topic) ? headers(topic, System.currentTimeMillis()) : List.of();
-    }
-
-    private List<Header> headers(String topic, long timeMs) {
-        return timeMs == LoadHeader.NONE ? List.of() : List.of(LoadHeader.of(timeMs, plan.tables.contains(topic)));
-    }
-
-    /** Returns true if an application has not committed all records of some topics. Ignores global tables, which have no commits. */
-    boolean hasUnread(Set<String> inputs) {
-        return inputs.stream()
-                .anyMatch(topic -> plan.paths
-                        .readers(topic)
-                        .filter(step -> step.globalTopics().isEmpty())
-                        .map(step -> step.app.config().applicationId())
-                        .anyMatch(id -> !new EndOffsetCheck(id, List.of(topic), logClient).isCommitted()));
+    private static List<Header> headers(InputKinds kinds, String topic, long timeMs) {
+        return timeMs == NONE ? List.of() : List.of(LoadHeader.of(timeMs, kinds.paths.isTableBesideStream(topic)));
     }
 }

@@ -1,9 +1,10 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
-import io.splashdam.pipeline.runtime.RecordPaths.Step;
+import io.splashdam.streams.engine.pipeline.RecordPaths;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +41,7 @@ public final class TopicRetention {
 
     public TopicRetention(PartGraph parts) {
         this.parts = parts;
-        this.paths = new RecordPaths(parts.applications());
+        this.paths = parts.paths();
     }
 
     /** Returns the topics that only sources or other programs write. */
@@ -136,7 +137,7 @@ public final class TopicRetention {
     private boolean isTable(String topic, Map<String, String> declared) {
         return parts.applications().stream()
                         .anyMatch(each -> each.outline().restoredInputs().contains(topic))
-                || (!hasRetention(declared) && paths.readers(topic).anyMatch(Step::fillsTable));
+                || (!hasRetention(declared) && paths.isTable(topic));
     }
 
     private static boolean hasRetention(Map<String, String> declared) {
@@ -145,10 +146,8 @@ public final class TopicRetention {
 
     /** Returns false if a stream, a sink or a pattern reads the topic too, or if its table has versions or event times. */
     private boolean needsOnlyLastRows(String topic) {
-        long applications =
-                paths.readers(topic).map(step -> step.app).distinct().count();
-        return paths.readers(topic).allMatch(Step::needsOnlyLastRows)
-                && parts.readersOf(topic).size() <= applications
+        return paths.needsOnlyLastRows(topic)
+                && parts.readersOf(topic).stream().allMatch(Part::isApplication)
                 && !matchesPattern(topic);
     }
 

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   PipelineInstance ─► StartChecks: checks the applications, and creates the topics of the TopicPlan
- *                    └► PipelineLoad: follows the LoadPlan, with RowTimes and TableWait
+ *                    └► StartOrder: lets the rows precede the events, as InputKinds divides them
  *                    └► PipelineEnd: drains the parts, and closes the last windows
  * </pre>
  */

@@ -14,6 +14,7 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.InheritedSerde;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.CallStore;
@@ -46,9 +47,9 @@ import org.jspecify.annotations.Nullable;
  * this object was created. Thread-safe, except for {@link #convertStringKeys}.
  */
 public final class TopologyOutline {
-    private final StreamsConfig config;
+    final StreamsConfig config;
+    final ProcessorTopology topology;
     private final Graph graph;
-    private final ProcessorTopology topology;
 
     public TopologyOutline(Topology definition, StreamsConfig config) {
         this.config = config;
@@ -153,6 +154,11 @@ public final class TopologyOutline {
     }
 
     // ---------------------------------------------------------------- operators and state
+
+    /** Returns false with {@code processing.order=arrival}. */
+    public boolean isOrderedByTime() {
+        return TaskOrder.isByTime(config.originals());
+    }
 
     /** Returns true if an operator has windows. */
     public boolean hasWindows() {

@@ -1,0 +1,308 @@
+package io.splashdam.streams.engine.pipeline;
+
+import io.splashdam.state.StoreShape;
+import io.splashdam.streams.engine.graph.Reachable;
+import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Follows the records of a topic through the operators of all applications of a pipeline. Immutable.
+ *
+ * <p>Records <i>pass</i> the nodes to which they or their results are forwarded, also through topics. They <i>affect</i> these
+ * nodes, and also the joins that read their tables, and the nodes behind these joins.
+ *
+ * <pre>
+ *   shops  ─► table ┄┐                 The shops pass the table, and affect the join and the sink.
+ *   orders ───────► join ─► sink       The orders pass the join and the sink, and look up the shops.
+ * </pre>
+ */
+public final class RecordPaths {
+    private static final Set<OperatorKind> KEEPING_ROWS_APART = EnumSet.of(
+            OperatorKind.TABLE_SOURCE,
+            OperatorKind.DERIVED_TABLE,
+            OperatorKind.PASS,
+            OperatorKind.FILTER,
+            OperatorKind.MAP_VALUES);
+
+    private final List<Node> nodes = new ArrayList<>();
+
+    /**
+     * Names a topic that affects a join.
+     *
+     * @param isTable false if the records that affect the join are read as a stream
+     */
+    public record Lookup(String topic, boolean isTable) {}
+
+    public RecordPaths(List<TopologyOutline> applications) {
+        for (TopologyOutline app : applications) {
+            for (SubTopology part : app.topology.subTopologies()) {
+                part.nodes().forEach(node -> nodes.add(new Node(app, part, node, false)));
+            }
+            for (SubTopology part : app.topology.globals()) {
+                nodes.add(new Node(app, part, part.sources().get(0), true));
+            }
+        }
+        for (Node node : nodes) {
+            nodes.stream().filter(node::sendsTo).forEach(node.children::add);
+            nodes.stream().filter(node::fillsTableOf).forEach(node.joins::add);
+        }
+    }
+
+    // ---------------------------------------------------------------- how a topic is read
+
+    /** Returns the ids of the applications that read a topic, and not only for a global store. */
+    public Set<String> readers(String topic) {
+        return applicationsOf(sources(topic).filter(source -> !source.isGlobal));
+    }
+
+    /** Returns true if a reader extracts event times from a topic. */
+    public boolean hasEventTimes(String topic) {
+        return sources(topic).anyMatch(Node::extractsTimes);
+    }
+
+    /** Returns true if a topic is read as a table or for a global store. */
+    public boolean isTable(String topic) {
+        return sources(topic).anyMatch(source -> source.isGlobal || source.readsTable());
+    }
+
+    /** Returns true if no application reads a topic as a stream or for a global store. */
+    public boolean isOnlyTable(String topic) {
+        return sources(topic).allMatch(Node::readsTable);
+    }
+
+    /** Returns true if a topic is read for a global store, or as a table by tasks that also read a stream. */
+    public boolean isTableBesideStream(String topic) {
+        return sources(topic).anyMatch(Node::readsTableBesideStream);
+    }
+
+    /** Returns true if a topic only fills tables that have neither versions nor event times. */
+    public boolean needsOnlyLastRows(String topic) {
+        return sources(topic).allMatch(source -> source.isGlobal || fillsOnlyPlainTables(source));
+    }
+
+    private static boolean fillsOnlyPlainTables(Node source) {
+        return source.readsTable()
+                && !source.extractsTimes()
+                && source.children.stream()
+                        .allMatch(child -> child.is(table -> table.operator().isTableSource())
+                                && !child.hasWindows()
+                                && !child.hasVersions());
+    }
+
+    // ---------------------------------------------------------------- what its records pass
+
+    /** Returns the ids of the applications that the records of a topic pass. */
+    public Set<String> passedApplications(String topic) {
+        return applicationsOf(passed(topic).stream());
+    }
+
+    /** Returns a topic, and the topics that its records pass and that applications read. */
+    public Set<String> passedTopics(String topic) {
+        return topicsOf(passed(topic).stream());
+    }
+
+    /** Returns true if the rows of the tables that a topic fills have event times. */
+    public boolean hasTimedRows(String topic) {
+        return isTableBesideStream(topic)
+                ? sources(topic).filter(Node::readsTableBesideStream).anyMatch(Node::extractsTimes)
+                : passed(topic).stream().anyMatch(Node::extractsTimes);
+    }
+
+    public boolean passesWindows(String topic) {
+        return passed(topic).stream().anyMatch(Node::hasWindows);
+    }
+
+    public boolean passesVersionedTable(String topic) {
+        return passed(topic).stream().anyMatch(Node::hasVersions);
+    }
+
+    /** Returns true if the records of a topic pass a join with a table, or a processor that may be one. */
+    public boolean passesJoin(String topic) {
+        return passed(topic).stream().anyMatch(Node::mayJoin);
+    }
+
+    /**
+     * Returns true if a record could be late for windows, because a newer record of a topic has preceded it. Rows with a
+     * logical time hold windows open for each other, but not for the sorted records of another input.
+     */
+    public boolean needsOrderOfTimestamps(String topic) {
+        List<Node> windows = passed(topic).stream().filter(Node::hasWindows).toList();
+        Stream<Node> otherInputs = nodes.stream()
+                .filter(node -> !node.topics().isEmpty() && !node.topics().contains(topic))
+                .filter(source -> nodes.stream().noneMatch(writer -> writer.children.contains(source)));
+        return !windows.stream().allMatch(Node::waitsForHolds) || !Collections.disjoint(passed(otherInputs), windows);
+    }
+
+    // ---------------------------------------------------------------- lookups
+
+    /** Returns true if other records are joined with a table that depends on a topic, and that is not global. */
+    public boolean isLookedUp(String topic) {
+        Set<Node> passed = passed(topic);
+        return affected(sources(topic)).stream().anyMatch(node -> node.mayJoin() && !passed.contains(node));
+    }
+
+    /** Returns the topics of the global stores that depend on a topic. */
+    public Set<String> affectedGlobalTopics(String topic) {
+        return topicsOf(affected(sources(topic)).stream().filter(node -> node.isGlobal));
+    }
+
+    /** Returns true if a topic affects a join in an application that does not read the topic. */
+    public boolean isJoinedByAnotherApplication(String topic) {
+        return !readers(topic)
+                .containsAll(applicationsOf(affected(sources(topic)).stream().filter(Node::mayJoin)));
+    }
+
+    /** Returns the topics that affect the joins which the records of a topic pass. That includes the topic itself. */
+    public List<Lookup> lookups(String topic) {
+        List<Node> joins = passed(topic).stream().filter(Node::mayJoin).toList();
+        return nodes.stream()
+                .filter(node -> !node.topics().isEmpty() && !Collections.disjoint(affected(Stream.of(node)), joins))
+                .flatMap(source -> source.topics().stream()
+                        .filter(other -> other.equals(topic) || !source.topics().contains(topic))
+                        .map(other -> new Lookup(other, source.readsTable())))
+                .toList();
+    }
+
+    /**
+     * Returns true if a new row of a table can change only the results of the events that found no row. That is not so if the
+     * rows are aggregated or joined before they are looked up, or if a processor of the user may read them.
+     */
+    public boolean isOnlyLookedUpByKey(String table) {
+        if (!isLookedUp(table) && affectedGlobalTopics(table).isEmpty()) {
+            return true;
+        }
+        Set<Node> affected = affected(sources(table));
+        Set<String> globalReaders = applicationsOf(sources(table).filter(source -> source.isGlobal));
+        return passed(table).stream().allMatch(Node::keepsRowsApart)
+                && nodes.stream()
+                        .filter(node ->
+                                affected.contains(node) || globalReaders.contains(node.app.config.applicationId()))
+                        .noneMatch(node -> node.is(own -> own.operator().isCustom()));
+    }
+
+    private Stream<Node> sources(String topic) {
+        return nodes.stream().filter(node -> node.topics().contains(topic));
+    }
+
+    private Set<Node> passed(String topic) {
+        return passed(sources(topic));
+    }
+
+    private static Set<Node> passed(Stream<Node> sources) {
+        return Reachable.from(sources.toList(), node -> node.children.stream());
+    }
+
+    private static Set<Node> affected(Stream<Node> sources) {
+        return Reachable.from(sources.toList(), node -> Stream.concat(node.children.stream(), node.joins.stream()));
+    }
+
+    private static Set<String> applicationsOf(Stream<Node> some) {
+        return some.map(node -> node.app.config.applicationId()).collect(Collectors.toSet());
+    }
+
+    private static Set<String> topicsOf(Stream<Node> some) {
+        return some.flatMap(node -> node.topics().stream()).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Adds its application to a node, because the names of nodes are unique only there. Each exists once. */
+    private static final class Node {
+        final List<Node> children = new ArrayList<>();
+
+        /** The joins that read a store which this node writes. */
+        final List<Node> joins = new ArrayList<>();
+
+        private final TopologyOutline app;
+        private final SubTopology part;
+        private final TopologyNode node;
+        private final boolean isGlobal;
+
+        Node(TopologyOutline app, SubTopology part, TopologyNode node, boolean isGlobal) {
+            this.app = app;
+            this.part = part;
+            this.node = node;
+            this.isGlobal = isGlobal;
+        }
+
+        /** Returns the topics of a source, without repartition topics. */
+        List<String> topics() {
+            return node instanceof SourceNode source
+                    ? source.topics().stream()
+                            .filter(topic -> !app.topology.isRepartition(topic))
+                            .toList()
+                    : List.of();
+        }
+
+        boolean sendsTo(Node next) {
+            boolean isSameApplication = next.app.equals(app);
+            if (node instanceof SinkNode sink) {
+                return next.node instanceof SourceNode source
+                        && source.topics().contains(sink.topic())
+                        && (isSameApplication || !app.topology.isRepartition(sink.topic()));
+            }
+            return isSameApplication && next.node.parents().contains(node.name());
+        }
+
+        boolean fillsTableOf(Node other) {
+            return other.app.equals(app)
+                    && !mayJoin()
+                    && other.is(join -> join.mayJoinWithTable() && is(writer -> writer.mayWrite(join.stores())));
+        }
+
+        boolean extractsTimes() {
+            return node instanceof SourceNode source
+                    && !isGlobal
+                    && (source.timestampExtractor() != null
+                            || app.config.originals().containsKey("default.timestamp.extractor"));
+        }
+
+        boolean readsTable() {
+            return node instanceof SourceNode source && part.isReadAsTable(source);
+        }
+
+        boolean readsTableBesideStream() {
+            return isGlobal || (readsTable() && !part.sources().stream().allMatch(part::isReadAsTable));
+        }
+
+        boolean is(Predicate<ProcessorNode> test) {
+            return node instanceof ProcessorNode processor && test.test(processor);
+        }
+
+        boolean mayJoin() {
+            return is(ProcessorNode::mayJoinWithTable);
+        }
+
+        boolean keepsRowsApart() {
+            return !is(processor ->
+                    !KEEPING_ROWS_APART.contains(processor.operator().kind()));
+        }
+
+        boolean hasWindows() {
+            return new Upstream(app.topology).hasWindows(node);
+        }
+
+        boolean hasVersions() {
+            return is(processor -> part.stores().stream()
+                    .filter(store -> processor.stores().contains(store.name()))
+                    .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED));
+        }
+
+        boolean waitsForHolds() {
+            String waitMs = String.valueOf(app.config.originals().get("late.records.wait.ms"));
+            return app.isOrderedByTime() && !waitMs.strip().equals("0");
+        }
+    }
+}
