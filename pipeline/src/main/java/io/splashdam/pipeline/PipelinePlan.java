@@ -99,9 +99,30 @@ public record PipelinePlan(
         }
     }
 
+    /** Says in one sentence what the next start would do. Each difference follows in a line of its own. */
+    public String answer() {
+        StringBuilder text = new StringBuilder(outcome());
+        recalculation.differences().forEach(each -> text.append("\n  " + each));
+        return text.toString();
+    }
+
+    private String outcome() {
+        if (refusal != null) {
+            String reason =
+                    String.valueOf(refusal.getMessage()).lines().findFirst().orElse("");
+            return "A start would be refused: " + reason.replaceFirst(":$", ".");
+        }
+        if (isRecalculatedAtStart) {
+            return "The next run recalculates " + String.join(", ", recalculation.parts()) + ", for these reasons:";
+        }
+        return recalculation.differences().isEmpty()
+                ? "Nothing has changed that affects existing results. The next run processes the new input."
+                : "The next run continues with the present results, despite these differences:";
+    }
+
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(outcome() + "\n");
         applications.forEach(each -> text.append(each.text() + "\n"));
         states.forEach(each -> text.append(each.application() + ": " + each.state() + ": " + each.outcome() + "\n"));
         return text.toString() + recalculation + (refusal == null ? "" : refusal.getMessage() + "\n");

@@ -2,16 +2,20 @@ package io.splashdam.pipeline.command;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.NodeBuilder;
+import io.splashdam.broker.ScratchCopy;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.console.ConsoleFactory;
+import io.splashdam.broker.log.disk.DirectoryInUseException;
 import io.splashdam.pipeline.definition.PipelineSettings;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,26 +23,53 @@ import org.slf4j.LoggerFactory;
  * Holds the log that the settings of a pipeline name: a broker in this process, or a cluster. Owned by the main thread.
  *
  * @param where the fields of the line {@code running} that describe the log
- * @param broker null for a cluster
+ * @param onClose closes the broker
  */
-record OpenedLog(
-        LogConnection connection, String where, @Nullable Splashdam broker) implements AutoCloseable {
+record OpenedLog(LogConnection connection, String where, Runnable onClose) implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OpenedLog.class);
 
-    /** @param isForPlan true to create no directory and open no console */
+    /** Opens a log that is only read. If a service uses the data directory, the result is a copy that ends with this object. */
+    static OpenedLog forPlan(PipelineSettings settings) {
+        try {
+            return of(settings, true);
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof DirectoryInUseException) {
+                return copyOf(Objects.requireNonNull(settings.embedded()), settings);
+            }
+            throw e;
+        }
+    }
+
+    private static OpenedLog copyOf(Path data, PipelineSettings pipeline) {
+        Map<String, String> settings = new TreeMap<>(pipeline.broker());
+        settings.put("console.listener", "off");
+        settings.replace("schemas.listener", "127.0.0.1:0");
+        ScratchCopy copy = ScratchCopy.open(data, settings);
+        try {
+            LogConnection connection = Embedded.on(copy.splashdam());
+            // Nothing else would end the transactions that were open at the moment of the copy.
+            connection.unwrap(LogClient.class).admin().fence(any -> true);
+            return new OpenedLog(connection, "data=" + data, copy::close);
+        } catch (RuntimeException e) {
+            copy.close();
+            throw e;
+        }
+    }
+
+    /** @param isForPlan true to create no directory, and to open neither the console nor the port of {@code listen} */
     static OpenedLog of(PipelineSettings settings, boolean isForPlan) {
         Path data = settings.embedded();
         if (data == null) {
             settings.broker().keySet().forEach(key -> log.warn("broker.{} has no effect without --embedded", key));
             String bootstrap = String.valueOf(settings.bootstrap());
-            return new OpenedLog(LogConnection.to(bootstrap, Map.of()), "kafka=" + bootstrap, null);
+            return new OpenedLog(LogConnection.to(bootstrap, Map.of()), "kafka=" + bootstrap, () -> {});
         }
         Splashdam splashdam = open(data, settings, isForPlan);
         try {
             Broker.of(splashdam).config().warnings().forEach(log::warn);
             Integer port = settings.listen();
-            String kafka = port == null ? "" : "kafka=" + splashdam.listen(port) + " ";
-            return new OpenedLog(Embedded.on(splashdam), kafka + "data=" + data + servers(splashdam), splashdam);
+            String kafka = port == null || isForPlan ? "" : "kafka=" + splashdam.listen(port) + " ";
+            return new OpenedLog(Embedded.on(splashdam), kafka + "data=" + data + servers(splashdam), splashdam::close);
         } catch (RuntimeException e) {
             splashdam.close();
             throw e;
@@ -70,8 +101,6 @@ record OpenedLog(
 
     @Override
     public void close() {
-        if (broker != null) {
-            broker.close();
-        }
+        onClose.run();
     }
 }

@@ -6,11 +6,11 @@ import io.splashdam.pipeline.recalculate.Refusals;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Words;
+import io.splashdam.state.remedy.Remedy;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** Prints the result of {@code run --plan}. */
 public record PlanReport(PrintStream out, boolean isJson) {
@@ -32,45 +32,73 @@ public record PlanReport(PrintStream out, boolean isJson) {
         }
     }
 
-    /** Prints the plan, and then throws its refusal. */
+    private record Document(
+            String answer,
+            boolean isRefused,
+            boolean isRecalculatedAtStart,
+            Recalculation recalculation,
+            List<Tasks> applications,
+            List<PipelinePlan.State> states,
+            PipelinePlan.Storage storage) {
+        Document(PipelinePlan plan) {
+            this(
+                    plan.answer(),
+                    plan.refusal() != null,
+                    plan.isRecalculatedAtStart(),
+                    plan.recalculation(),
+                    plan.applications().stream().map(Tasks::new).toList(),
+                    plan.states(),
+                    plan.storage());
+        }
+    }
+
+    /** Prints the answer and then the details, and throws the refusal of the plan. */
     void print(PipelinePlan plan) {
-        if (!isJson) {
-            plan.applications().forEach(each -> out.println(each.text()));
-        }
-        List<PipelinePlan.State> rows = plan.states();
         if (isJson) {
-            out.println(Json.line(
-                    Stream.of(rows.stream(), plan.applications().stream().map(Tasks::new), changes(plan), storage(plan))
-                            .flatMap(each -> each)
-                            .toList()));
-        } else if (rows.isEmpty()) {
-            // A plan that begins with a recalculation has no rows, because the state is about to be deleted.
-            out.print(plan.recalculation().steps().isEmpty() ? "There is no state.\n" : "");
+            out.println(Json.line(new Document(plan)));
         } else {
-            Table table = new Table("APPLICATION", "STATE", "OUTCOME", "CONFLICT");
-            rows.forEach(row -> table.row(
-                    row.application(),
-                    row.state(),
-                    row.outcome(),
-                    row.conflict() ? "yes" : row.problem().isEmpty() ? "" : "allowed"));
-            table.print(out);
-        }
-        if (!isJson) {
-            printStorage(plan);
+            out.println(plan.answer());
             printRecalculation(plan);
+            out.println();
+            plan.applications().forEach(each -> out.println(each.text()));
+            printStates(plan);
+            printStorage(plan);
         }
         if (plan.refusal() != null) {
             throw plan.refusal();
         }
     }
 
-    private static Stream<Recalculation> changes(PipelinePlan plan) {
-        return Stream.of(plan.recalculation())
-                .filter(each -> !each.differences().isEmpty());
+    private void printRecalculation(PipelinePlan plan) {
+        Recalculation recalculation = plan.recalculation();
+        if (recalculation.steps().isEmpty()) {
+            return;
+        }
+        if (plan.isRecalculatedAtStart()) {
+            out.println("A service does that only with " + Remedy.recalculate(true) + ".");
+        } else if (plan.refusal() == null) {
+            out.println(Refusals.answers(List.of(), recalculation.obstacles()) + ".");
+        }
+        out.println();
+        out.println("A recalculation has these steps:");
+        Table table = new Table("ACTION", "PART", "DETAIL");
+        recalculation.steps().forEach(step -> table.row(step.action(), step.name(), step.detail()));
+        table.print(out);
+        recalculation.obstacles().forEach(each -> out.println("obstacle " + each));
     }
 
-    private static Stream<PipelinePlan.Storage> storage(PipelinePlan plan) {
-        return Stream.of(plan.storage()).filter(each -> !each.inputs().isEmpty());
+    private void printStates(PipelinePlan plan) {
+        if (plan.states().isEmpty()) {
+            // A plan that begins with a recalculation has no rows, because the state is about to be deleted.
+            out.print(plan.recalculation().steps().isEmpty() ? "There is no state.\n" : "");
+            return;
+        }
+        Table table = new Table("APPLICATION", "STATE", "OUTCOME", "CONFLICT");
+        for (PipelinePlan.State row : plan.states()) {
+            String conflict = row.conflict() ? "yes" : row.problem().isEmpty() ? "" : "allowed";
+            table.row(row.application(), row.state(), row.outcome(), conflict);
+        }
+        table.print(out);
     }
 
     private void printStorage(PipelinePlan plan) {
@@ -106,26 +134,5 @@ public record PlanReport(PrintStream out, boolean isJson) {
         return time.toDays() > 1
                 ? Words.count(time.toDays(), "day")
                 : time.toString().substring(2).toLowerCase(Locale.ROOT);
-    }
-
-    private void printRecalculation(PipelinePlan plan) {
-        Recalculation recalculation = plan.recalculation();
-        if (recalculation.differences().isEmpty()) {
-            return;
-        }
-        out.println("Changes since the results were calculated:");
-        recalculation.differences().forEach(each -> out.println("  " + each));
-        if (recalculation.steps().isEmpty()) {
-            return;
-        }
-        out.println(
-                plan.isRecalculatedAtStart() ? "The next run recalculates them:" : "A recalculation has these steps:");
-        Table table = new Table("ACTION", "PART", "DETAIL");
-        recalculation.steps().forEach(step -> table.row(step.action(), step.name(), step.detail()));
-        table.print(out);
-        recalculation.obstacles().forEach(each -> out.println("obstacle " + each));
-        if (!plan.isRecalculatedAtStart() && plan.refusal() == null) {
-            out.println(Refusals.answers(List.of(), recalculation.obstacles()) + ".");
-        }
     }
 }

@@ -53,7 +53,7 @@ public final class Runner {
 
     /** Prints what a start would do. */
     public void plan(PlanReport report) {
-        try (var log = OpenedLog.of(definition.settings(), true);
+        try (var log = OpenedLog.forPlan(definition.settings());
                 var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
             report.print(run.checks().plan(run.instance()));
         } catch (RuntimeException e) {

@@ -3,6 +3,7 @@ package io.splashdam.broker.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.backup.BackupException.Reason;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -75,11 +76,54 @@ public final class Backup {
         return new Backup(data, BackupTarget.withoutLinks(target.toAbsolutePath()), timeout, progress).take();
     }
 
-    private Summary take() throws IOException {
+    /**
+     * Holds the hard links that a running broker has made. They must not be written. Closing deletes them.
+     *
+     * @param files gives the length of each file at the moment of the snapshot
+     */
+    public record Snapshot(Path folder, List<BackupFile> files, Closeable release) implements Closeable {
+        @Override
+        public void close() throws IOException {
+            release.close();
+        }
+    }
+
+    /**
+     * Asks a running broker for a snapshot, and copies nothing. No backup is possible until the result is closed.
+     *
+     * @throws BackupException with one line for the user
+     */
+    public static Snapshot snapshot(Path data, Duration timeout) throws IOException {
+        requireWritable(data);
+        if (Files.exists(data.resolve(CLUSTER_IDENTITY))) {
+            throw new BackupException(Reason.CONFLICT, "it belongs to a cluster: use --bootstrap");
+        }
+        SnapshotFolder snapshots = new SnapshotFolder(data);
+        FileChannel lock = lock(data, snapshots);
+        Closeable release = () -> {
+            try (lock) {
+                snapshots.delete();
+            }
+        };
+        try {
+            requireOwner(data, snapshots);
+            return new Snapshot(snapshots.snapshot(), request(data, snapshots, timeout), release);
+        } catch (IOException | RuntimeException e) {
+            try (release) {
+                throw e;
+            }
+        }
+    }
+
+    private static void requireWritable(Path data) throws BackupException {
         if (Files.isDirectory(data) && !Files.isWritable(data)) {
             throw new BackupException(
                     Reason.FAILED, "this user cannot write to " + data + ": run this command as the broker's user");
         }
+    }
+
+    private Summary take() throws IOException {
+        requireWritable(data);
         if (Files.exists(data.resolve(Restore.INCOMPLETE))) {
             throw new BackupException(
                     Reason.CONFLICT, data + " is incomplete, because a restore did not finish: run the restore again");
@@ -94,8 +138,8 @@ public final class Backup {
         }
         BackupTarget.requireFree(target);
         SnapshotFolder snapshots = new SnapshotFolder(data);
-        try (FileChannel lock = lock(snapshots)) {
-            requireOwner(snapshots);
+        try (FileChannel lock = lock(data, snapshots)) {
+            requireOwner(data, snapshots);
             try (FileChannel stopped = SnapshotFolder.tryLock(data.resolve(LOCK))) {
                 return stopped == null ? ofRunningBroker(snapshots) : copy(data, ofStoppedBroker(), () -> true);
             } finally {
@@ -115,7 +159,7 @@ public final class Backup {
     }
 
     /** The broker cannot write its answer into the folder of another user. */
-    private void requireOwner(SnapshotFolder snapshots) throws IOException {
+    private static void requireOwner(Path data, SnapshotFolder snapshots) throws IOException {
         UserPrincipal owner = Files.getOwner(data.resolve(IDENTITY));
         if (!owner.equals(Files.getOwner(snapshots.lock()))) {
             snapshots.delete();
@@ -127,10 +171,11 @@ public final class Backup {
     }
 
     /** Waits a moment, because the broker locks the folder while it deletes what an earlier backup has left. */
-    private FileChannel lock(SnapshotFolder snapshots) throws IOException {
+    private static FileChannel lock(Path data, SnapshotFolder snapshots) throws IOException {
         FileChannel[] lock = new FileChannel[1];
         if (!await(LOCK_TIMEOUT, () -> (lock[0] = tryLock(snapshots)) != null)) {
-            throw new BackupException(Reason.CONFLICT, "another backup of " + data + " is running: wait until it ends");
+            throw new BackupException(
+                    Reason.CONFLICT, "another backup of " + data + " or a plan is running: wait until it ends");
         }
         return lock[0];
     }
@@ -160,6 +205,10 @@ public final class Backup {
     }
 
     private Summary ofRunningBroker(SnapshotFolder snapshots) throws IOException {
+        return copy(snapshots.snapshot(), request(data, snapshots, timeout), () -> Files.exists(snapshots.snapshot()));
+    }
+
+    private static List<BackupFile> request(Path data, SnapshotFolder snapshots, Duration timeout) throws IOException {
         DurableFiles.deleteTree(snapshots.snapshot());
         Files.deleteIfExists(snapshots.failure());
         Files.createFile(snapshots.request());
@@ -175,8 +224,7 @@ public final class Backup {
                     "the broker of " + data + " could not make a snapshot: "
                             + Files.readString(snapshots.failure(), UTF_8));
         }
-        Manifest snapshot = Manifest.read(snapshots.snapshot());
-        return copy(snapshots.snapshot(), snapshot.files(), () -> Files.exists(snapshots.snapshot()));
+        return Manifest.read(snapshots.snapshot()).files();
     }
 
     private List<BackupFile> ofStoppedBroker() throws IOException {

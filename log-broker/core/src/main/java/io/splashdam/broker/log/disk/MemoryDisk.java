@@ -1,6 +1,7 @@
 package io.splashdam.broker.log.disk;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -20,9 +21,15 @@ public final class MemoryDisk implements Disk {
     private final NavigableSet<String> directories = new TreeSet<>();
     private final NavigableSet<String> locks = new TreeSet<>();
 
+    /** Adds a file that begins as the first {@code bytes} bytes of a real file. The real file is read on demand, and never written. */
+    public synchronized void addFile(String path, Path origin, long bytes) {
+        createDirectories(path.substring(0, Math.max(0, path.lastIndexOf('/'))));
+        files.put(path, new MemoryFile(origin, bytes));
+    }
+
     @Override
     public synchronized DiskFile open(String path) {
-        return files.computeIfAbsent(path, name -> new MemoryFile());
+        return files.computeIfAbsent(path, name -> new MemoryFile(null, 0));
     }
 
     @Override
@@ -133,11 +140,22 @@ public final class MemoryDisk implements Disk {
         private static final int FIRST_PAGES = 4;
         private static final int PAGE_BYTES = 16 * 1024;
 
-        private volatile byte[] @Nullable [] pages = new byte[FIRST_PAGES][];
+        /** Has the content of the pages that have not been written, up to {@link #originBytes}. */
+        private final @Nullable Path origin;
+
+        private volatile long originBytes;
+        private volatile byte[] @Nullable [] pages;
         private volatile long size;
 
+        MemoryFile(@Nullable Path origin, long bytes) {
+            this.origin = origin;
+            this.originBytes = bytes;
+            this.pages = new byte[Math.max(FIRST_PAGES, (int) (bytes / PAGE_BYTES) + 1)][];
+            this.size = bytes;
+        }
+
         @Override
-        public void write(long position, ByteBuffer[] buffers, int count) {
+        public void write(long position, ByteBuffer[] buffers, int count) throws IOException {
             long at = position;
             for (int i = 0; i < count; i++) {
                 while (buffers[i].hasRemaining()) {
@@ -150,7 +168,7 @@ public final class MemoryDisk implements Disk {
             size = Math.max(size, at);
         }
 
-        private byte[] pageToWrite(int index) {
+        private byte[] pageToWrite(int index) throws IOException {
             byte[] @Nullable [] all = pages;
             if (index >= all.length) {
                 all = Arrays.copyOf(all, Math.max(index + 1, all.length * 2));
@@ -158,14 +176,27 @@ public final class MemoryDisk implements Disk {
             }
             byte[] page = all[index];
             if (page == null) {
-                page = new byte[PAGE_BYTES];
+                page = unwrittenPage(index);
                 all[index] = page;
             }
             return page;
         }
 
+        private byte[] unwrittenPage(int index) throws IOException {
+            byte[] page = new byte[PAGE_BYTES];
+            long position = (long) index * PAGE_BYTES;
+            long bytes = Math.min(PAGE_BYTES, originBytes - position);
+            if (origin != null && bytes > 0) {
+                try (var file = new RandomAccessFile(origin.toFile(), "r")) {
+                    file.seek(position);
+                    file.readFully(page, 0, (int) bytes);
+                }
+            }
+            return page;
+        }
+
         @Override
-        public int read(long position, ByteBuffer into) {
+        public int read(long position, ByteBuffer into) throws IOException {
             long end = Math.min(size, position + into.remaining());
             if (position >= end) {
                 return into.hasRemaining() ? -1 : 0;
@@ -175,7 +206,7 @@ public final class MemoryDisk implements Disk {
                 int within = (int) (at % PAGE_BYTES);
                 int bytes = (int) Math.min(end - at, PAGE_BYTES - within);
                 byte[] page = all[(int) (at / PAGE_BYTES)];
-                into.put(page == null ? new byte[PAGE_BYTES] : page, within, bytes);
+                into.put(page == null ? unwrittenPage((int) (at / PAGE_BYTES)) : page, within, bytes);
                 at += bytes;
             }
             return (int) (end - position);
@@ -192,6 +223,7 @@ public final class MemoryDisk implements Disk {
                 return;
             }
             size = newSize;
+            originBytes = Math.min(originBytes, newSize);
             byte[] @Nullable [] kept = Arrays.copyOf(pages, Math.max(FIRST_PAGES, (int) (newSize / PAGE_BYTES) + 1));
             int last = (int) (newSize / PAGE_BYTES);
             Arrays.fill(kept, last + 1 < kept.length ? last + 1 : kept.length, kept.length, null);

@@ -1,0 +1,78 @@
+package io.splashdam.broker;
+
+import io.splashdam.broker.backup.Backup;
+import io.splashdam.broker.backup.BackupFile;
+import io.splashdam.broker.config.BrokerConfig;
+import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.log.disk.MemoryDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Runs a second broker on a snapshot of a running single node (ADR 220). It reads the files of the snapshot on demand, and keeps
+ * what it writes in memory, so the original never changes. It opens no listener. Thread-safe.
+ */
+public final class ScratchCopy implements AutoCloseable {
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(60);
+
+    private final Backup.Snapshot snapshot;
+    private final Splashdam splashdam;
+
+    private ScratchCopy(Backup.Snapshot snapshot, Splashdam splashdam) {
+        this.snapshot = snapshot;
+        this.splashdam = splashdam;
+    }
+
+    /**
+     * Asks the broker of a data directory for a snapshot, and opens it. Transactions that were open at that moment remain open.
+     *
+     * @throws UncheckedIOException with one line if there is no snapshot, for example because this is not the broker's user
+     */
+    public static ScratchCopy open(Path data, Map<String, String> given) {
+        Map<String, String> settings = new HashMap<>(SecurityDirectory.addTo(given, data));
+        // The cleaner would copy whole segments to the heap.
+        settings.put("log.cleaner.enable", "false");
+        try {
+            Backup.Snapshot snapshot = Backup.snapshot(data, SNAPSHOT_TIMEOUT);
+            try {
+                return new ScratchCopy(snapshot, start(snapshot, BrokerConfig.of(settings)));
+            } catch (IOException | RuntimeException e) {
+                try (snapshot) {
+                    throw e;
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(data + " is in use, and cannot be read meanwhile: " + e.getMessage(), e);
+        }
+    }
+
+    private static Splashdam start(Backup.Snapshot snapshot, BrokerConfig config) throws IOException {
+        MemoryDisk disk = new MemoryDisk();
+        for (BackupFile file : snapshot.files()) {
+            disk.addFile(file.path(), snapshot.folder().resolve(file.path()), file.bytes());
+        }
+        Broker broker = Broker.start(config, disk, Broker.Threads.CALLER, InstantSource.system(), new SecureRandom());
+        return Splashdam.ready(broker, null, false);
+    }
+
+    /** Returns the broker of the copy. */
+    public Splashdam splashdam() {
+        return splashdam;
+    }
+
+    /** Closes the broker, and deletes the snapshot. */
+    @Override
+    public void close() {
+        try (snapshot) {
+            splashdam.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+}
