@@ -16,7 +16,7 @@ import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;
-import io.splashdam.streams.engine.kafka.KafkaCluster;
+import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
@@ -101,7 +101,7 @@ public final class Maintenance {
         int timeoutMs = Math.max(MIN_CLUSTER_TIMEOUT_MS, timeout.ms());
         Map<String, Object> config = remote.clientConfig(
                 Map.of("cluster.timeout.ms", timeoutMs, "fetch.max.wait.ms", 10, "enable.metrics.push", false));
-        try (LogClient log = KafkaCluster.at(remote.bootstrap(), config)) {
+        try (LogClient log = LogConnection.to(remote.bootstrap(), config).unwrap(LogClient.class)) {
             return command.apply(log);
         } catch (PipelineException | LogAccessFailure e) {
             // A refusal has the same exit code as in the other commands.

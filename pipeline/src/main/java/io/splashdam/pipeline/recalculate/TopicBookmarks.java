@@ -3,7 +3,6 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.reread.Bookmarks;
 import io.splashdam.pipeline.runtime.RunBoundaries;
-import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +26,7 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
                 .flatMap(boundary -> boundary.of(topic))
                 .ifPresent(offsets -> all.put(BOUNDARY, offsets));
         for (String id : applicationIds()) {
-            InputHistory history = InputHistory.read(log(), id);
-            List<Long> processed =
-                    Chain.partitions(log(), topic).map(history::processed).toList();
+            List<Long> processed = review.request.cluster().application(id).processed(topic);
             if (processed.stream().anyMatch(offset -> offset > 0)) {
                 all.put(keyOf(id), processed);
             }
@@ -47,7 +44,7 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
         for (String id : applicationIds()) {
             List<Long> offsets = moved.get(keyOf(id));
             if (offsets != null) {
-                review.request.cluster().setProcessed(id, topic, offsets);
+                review.request.cluster().application(id).setProcessed(topic, offsets);
             }
         }
     }

@@ -1,24 +1,17 @@
 package io.splashdam.pipeline.reset;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.log.CompactedTopic;
-import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
-import io.splashdam.streams.engine.log.ResetState;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -33,9 +26,8 @@ public record Cluster(LogClient logClient) {
         return new TreeSet<>(logClient.topics());
     }
 
-    /** Returns the last value of each key of a compacted topic. */
-    public Map<String, String> values(String topic) {
-        return CompactedTopic.read(logClient, topic);
+    public StoredApplication application(String id) {
+        return new StoredApplication(logClient, id);
     }
 
     public Journal.Topic describe(String topic) {
@@ -105,59 +97,6 @@ public record Cluster(LogClient logClient) {
     /** Returns the end offset of each partition, or none if the topic does not exist. */
     public List<Long> ends(String topic) {
         return List.copyOf(offsets(topic, Start.END).values());
-    }
-
-    /** Returns the entries of an application's store definitions. */
-    public Map<String, String> definitions(String id) {
-        return topics().contains(id + InternalTopics.DEFINITIONS)
-                ? values(id + InternalTopics.DEFINITIONS)
-                : new TreeMap<>();
-    }
-
-    /** Returns the value of an application's {@link ResetMarker}. */
-    public ResetState marker(String id) {
-        return ResetMarker.state(logClient, id);
-    }
-
-    /** Sets the value of the {@link ResetMarker} of each application. */
-    public void mark(Collection<String> applicationIds, ResetState state) {
-        for (String id : applicationIds) {
-            String topic = ResetMarker.topicOf(id);
-            logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
-            write(topic, 0, Map.of(ResetMarker.KEY, state.encode()));
-        }
-    }
-
-    /** Records how far a marked application has come, so that the rows of its next start follow these events (ADR 173). */
-    void keepReachedTimes(String id) {
-        write(ResetMarker.topicOf(id), 0, InputHistory.read(logClient, id).entries());
-    }
-
-    /** Records how far an application had processed a topic whose records have got other offsets. */
-    public void setProcessed(String id, String topic, List<Long> offsets) {
-        Map<String, String> entries = new HashMap<>();
-        for (int number = 0; number < offsets.size(); number++) {
-            entries.putAll(InputHistory.entryOf(new TopicPartition(topic, number), offsets.get(number), logClient));
-        }
-        logClient.createTopicIfAbsent(ResetMarker.topicOf(id), 1, Map.of("cleanup.policy", "compact"));
-        write(ResetMarker.topicOf(id), 0, entries);
-    }
-
-    /** Writes tombstones for the selected keys of a compacted topic. */
-    void deleteKeys(String topic, Predicate<String> isSelected) {
-        for (int partition = logClient.partitionCount(topic) - 1; partition >= 0; partition--) {
-            Set<String> keys = CompactedTopic.read(logClient, topic, partition).keySet();
-            write(topic, partition, keys.stream().filter(isSelected).collect(Collectors.toMap(key -> key, key -> "")));
-        }
-    }
-
-    private void write(String topic, int partition, Map<String, String> entries) {
-        long nowMs = InstantSource.system().millis();
-        try (var writer = logClient.writer(topic, "reset")) {
-            entries.forEach(
-                    (key, value) -> writer.topic(topic).append(partition, CompactedTopic.row(key, value, nowMs)));
-            writer.commit();
-        }
     }
 
     public boolean isCompacted(String topic) {

@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.reset;
 
-import io.splashdam.streams.engine.commit.ProgressTopic;
-import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,12 +15,6 @@ import java.util.regex.Pattern;
  * @param doubtful the topics that may also belong to something else
  */
 public record InternalTopics(Set<String> own, Set<String> doubtful) {
-    public static final String DEFINITIONS = "-store-definitions";
-    public static final String CHANGELOG = "-changelog";
-
-    private static final Pattern INTERNAL = Pattern.compile(".*-(changelog|repartition"
-            + "|subscription-(registration|response)-topic|SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
-
     /** The names after the application id that users do not choose for their own topics. */
     private static final Pattern GENERATED = Pattern.compile("(KSTREAM|KTABLE|COGROUPKSTREAM)-.*"
             + "|.*-(rehash|forward-\\d+|planned-(left|right|copy-\\d+))-repartition"
@@ -45,16 +38,13 @@ public record InternalTopics(Set<String> own, Set<String> doubtful) {
             Function<String, Set<String>> claims) {
         var found = new InternalTopics(new TreeSet<>(), new TreeSet<>());
         // If the stores are known, a further changelog may be an ordinary topic, such as the changes of a database.
-        boolean areStoresKnown = hasTopology || topics.contains(id + DEFINITIONS);
+        boolean areStoresKnown = hasTopology || topics.contains(id + StoredApplication.DEFINITIONS);
         for (String topic : topics) {
-            if (topic.equals(id + DEFINITIONS)
-                    || topic.equals(id + ProgressTopic.SUFFIX)
-                    || topic.equals(id + ResetMarker.RESCALE_SUFFIX)
-                    || claims.apply(id).contains(topic)) {
+            if (StoredApplication.hasFixedName(id, topic) || claims.apply(id).contains(topic)) {
                 found.own.add(topic);
-            } else if (hasInternalName(id, topic)) {
+            } else if (StoredApplication.hasInternalName(id, topic)) {
                 List<String> others = applications.stream()
-                        .filter(other -> !other.equals(id) && hasInternalName(other, topic))
+                        .filter(other -> !other.equals(id) && StoredApplication.hasInternalName(other, topic))
                         .toList();
                 if (others.stream().noneMatch(other -> claims.apply(other).contains(topic))) {
                     String name = topic.substring(id.length() + 1);
@@ -67,14 +57,5 @@ public record InternalTopics(Set<String> own, Set<String> doubtful) {
             }
         }
         return found;
-    }
-
-    public static boolean isRepartition(String id, String topic) {
-        return hasInternalName(id, topic) && !topic.endsWith(CHANGELOG);
-    }
-
-    public static boolean hasInternalName(String id, String topic) {
-        return topic.startsWith(id + "-")
-                && INTERNAL.matcher(topic.substring(id.length() + 1)).matches();
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
  * Describes a reset.
  *
  * @param offsets the new offsets of each application
- * @param rescaled the applications that keep their {@link RescaleEntries}
+ * @param rescaled the applications that keep the tasks that a rescale has added
  * @param steps the same for the user
  * @param notes what the user has to do or know
  */

@@ -11,6 +11,7 @@ import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import io.splashdam.streams.engine.pipeline.TopologyOutline;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public record Request(
         PartGraph graph = definition
                 .graph()
                 .map(part -> part.withMatches(topics.stream()
-                        .filter(topic -> !InternalTopics.hasInternalName(part.id(), topic))
+                        .filter(topic -> !StoredApplication.hasInternalName(part.id(), topic))
                         .collect(Collectors.toSet())));
         return new Request(new Cluster(log), graph, definition, timeout, progress);
     }
@@ -57,13 +58,13 @@ public record Request(
         Set<String> topics = cluster.topics();
         Set<String> inputs = new TreeSet<>(cluster.topicsReadBy(id));
         if (inputs.isEmpty()
-                && !topics.contains(id + InternalTopics.DEFINITIONS)
+                && !topics.contains(id + StoredApplication.DEFINITIONS)
                 && !topics.contains(ResetMarker.topicOf(id))
                 && !cluster.admin().groups().containsKey(id)) {
             throw new PipelineException(
                     Reason.NOT_FOUND, "there is no application " + id + "; `splashdam groups --list` shows the ids");
         }
-        inputs.removeIf(topic -> InternalTopics.isRepartition(id, topic));
+        inputs.removeIf(topic -> StoredApplication.isRepartition(id, topic));
         var application = new UnknownApplication(id, inputs, Set.of(), stateDirectory);
         return new Request(cluster, new PartGraph(id, List.of(application), List.of()), null, timeout, progress);
     }

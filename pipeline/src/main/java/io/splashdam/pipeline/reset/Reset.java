@@ -9,7 +9,7 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.records.PipelineRecords;
-import io.splashdam.streams.engine.commit.ProgressTopic;
+import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetState;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ final class Reset {
                         Stream.of(request.pipelineId()),
                         request.graph().parts(Part::isApplication).stream().map(Part::id))
                 .distinct()
-                .map(cluster::marker)
+                .map(id -> cluster.application(id).state())
                 .forEach(interrupted::addPending);
         for (String topic : operation.emptied()) {
             if (!operation.isRecalculation()
@@ -90,7 +90,8 @@ final class Reset {
         List<Part> selected = request.graph().parts(Part::isApplication).stream()
                 .filter(part -> (ids.isEmpty() && !operation.isRecalculation())
                         || ids.contains(part.id())
-                        || (interrupted.deleted().containsKey(part.id()) && !canKeepState(cluster.marker(part.id()))))
+                        || (interrupted.deleted().containsKey(part.id())
+                                && !canKeepState(cluster.application(part.id()).state())))
                 .toList();
         return Scope.of(request.graph(), selected, emptied);
     }
@@ -135,7 +136,7 @@ final class Reset {
     }
 
     private void change(Plan plan) {
-        plan.offsets().keySet().forEach(cluster::keepReachedTimes);
+        plan.offsets().keySet().forEach(id -> cluster.application(id).keepProgress());
         if (!operation.isRecalculation()) {
             forgetDifferences();
         }
@@ -145,13 +146,12 @@ final class Reset {
         Set<String> deleted = new TreeSet<>(plan.journal().emptied().keySet());
         plan.journal().deleted().values().forEach(deleted::addAll);
         cluster.delete(deleted);
-        plan.rescaled()
-                .forEach(id -> cluster.deleteKeys(id + InternalTopics.DEFINITIONS, key -> !RescaleEntries.isKept(key)));
+        plan.rescaled().forEach(id -> cluster.application(id).keepOnlyRescale());
         plan.journal().emptied().forEach(cluster::create);
         plan.offsets().forEach((group, offsets) -> {
             Map<TopicPartition, Commit> commits = new HashMap<>();
             offsets.forEach((partition, offset) -> commits.put(partition, Commit.at(offset)));
-            ProgressTopic.writeCommits(cluster.logClient(), group, commits);
+            cluster.application(group).setCommits(commits);
         });
     }
 
@@ -171,6 +171,7 @@ final class Reset {
                         PluginDefinition.groupOfWorkers(source.pipeline()) + "-offsets",
                         source.config().getOrDefault("offsets.storage.topic", ""))
                 .filter(cluster.topics()::contains)
-                .forEach(topic -> cluster.deleteKeys(topic, key -> key.startsWith(prefix)));
+                .forEach(topic -> CompactedTopic.deleteKeys(
+                        cluster.logClient(), topic, key -> key.startsWith(prefix), System.currentTimeMillis()));
     }
 }

@@ -9,6 +9,7 @@ import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.runtime.TopicRetention;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,9 +67,9 @@ final class ResetPlanner {
     private void deleteInternalTopics(Part part) {
         boolean hasTopology = owners.namesOfTopology(part.id()).isPresent();
         InternalTopics found = owners.internalTopics(part);
-        boolean isRescaled = cluster.definitions(part.id()).keySet().stream().anyMatch(RescaleEntries::addsTasks);
+        boolean isRescaled = cluster.application(part.id()).isRescaled();
         if (isRescaled && operation.isRecalculation()) {
-            found.own().remove(part.id() + InternalTopics.DEFINITIONS);
+            found.own().remove(part.id() + StoredApplication.DEFINITIONS);
             plan.rescaled().add(part.id());
         } else if (isRescaled) {
             plan.notes()

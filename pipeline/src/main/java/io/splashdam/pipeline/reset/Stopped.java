@@ -85,7 +85,7 @@ public final class Stopped implements AutoCloseable {
 
     /** Runs an action that changes the state of applications. They refuse to start until it has succeeded. */
     public void change(Set<String> ids, ResetState.Pending pending, Runnable action) {
-        cluster.mark(ids, pending);
+        ids.forEach(id -> cluster.application(id).setState(pending));
         try {
             // An instance may have started before it could see the marker.
             fence();
@@ -98,7 +98,8 @@ public final class Stopped implements AutoCloseable {
                     e.getMessage() + "; the applications cannot start until you repeat " + pending.remedy(),
                     e);
         }
-        cluster.mark(ids, new ResetState.Done(Instant.now().toString()));
+        var done = new ResetState.Done(Instant.now().toString());
+        ids.forEach(id -> cluster.application(id).setState(done));
     }
 
     @Override

@@ -2,11 +2,9 @@ package io.splashdam.pipeline.reset;
 
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
-import io.splashdam.streams.engine.operator.ReplayTarget;
-import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,8 +34,9 @@ public final class TopicOwners {
         Set<String> known = new HashSet<>(groups);
         graph.parts(Part::isApplication).forEach(other -> known.add(other.id()));
         topics.stream()
-                .filter(topic -> topic.endsWith(InternalTopics.DEFINITIONS))
-                .forEach(topic -> known.add(topic.substring(0, topic.length() - InternalTopics.DEFINITIONS.length())));
+                .filter(topic -> topic.endsWith(StoredApplication.DEFINITIONS))
+                .forEach(topic ->
+                        known.add(topic.substring(0, topic.length() - StoredApplication.DEFINITIONS.length())));
         Set<String> candidates = new TreeSet<>(topics);
         // The topics of the pipeline may have names like those of internal topics.
         candidates.removeIf(topic -> named.contains(topic) && !claims(part.id()).contains(topic));
@@ -55,29 +54,11 @@ public final class TopicOwners {
     /** Returns the internal topics that an application has in its topology, its store definitions or its offsets. */
     Set<String> claims(String id) {
         return claims.computeIfAbsent(id, unused -> {
-            Set<String> own = new HashSet<>(interrupted.deleted().getOrDefault(id, Set.of()));
-            namesOfTopology(id).ifPresent(own::addAll);
-            topics.stream().filter(topic -> CallStore.isChangelog(id, topic)).forEach(own::add);
-            if (topics.contains(id + InternalTopics.DEFINITIONS)) {
-                own.add(id + InternalTopics.DEFINITIONS);
-                // The keys are stores, and repartition topics that were given up.
-                for (String key :
-                        cluster.values(id + InternalTopics.DEFINITIONS).keySet()) {
-                    String name = id + "-" + key;
-                    own.addAll(
-                            InternalTopics.isRepartition(id, name)
-                                    ? List.of(name)
-                                    : List.of(
-                                            name + InternalTopics.CHANGELOG,
-                                            name + "-expiry" + InternalTopics.CHANGELOG));
-                }
-            }
-            own.addAll(own.stream()
-                    .filter(topic -> topic.endsWith("-store" + InternalTopics.CHANGELOG))
-                    .map(topic -> topic.substring(0, topic.lastIndexOf('-')) + ReplayTarget.TOPIC_SUFFIX)
-                    .toList());
+            Set<String> known = new HashSet<>(interrupted.deleted().getOrDefault(id, Set.of()));
+            namesOfTopology(id).ifPresent(known::addAll);
+            Set<String> own = cluster.application(id).topicsOfStores(topics, known);
             cluster.topicsReadBy(id).stream()
-                    .filter(topic -> InternalTopics.isRepartition(id, topic) && !named.contains(topic))
+                    .filter(topic -> StoredApplication.isRepartition(id, topic) && !named.contains(topic))
                     .forEach(own::add);
             return own;
         });

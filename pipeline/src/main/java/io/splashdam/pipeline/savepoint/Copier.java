@@ -4,15 +4,12 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.reset.Cluster;
-import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.state.StoreShape;
-import io.splashdam.streams.engine.changes.StoreDefinition;
-import io.splashdam.streams.engine.commit.ProgressTopic;
-import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.RowReceiver;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.util.List;
 import java.util.Map;
@@ -65,25 +62,17 @@ record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
 
     /** Replaces the saved topics and the store definitions of an application, and sets offsets. */
     void install(String id, Manifest.Application saved, Map<TopicPartition, Commit> offsets) {
+        StoredApplication application = cluster.application(id);
         cluster.delete(saved.topics().keySet());
         saved.topics().forEach((name, internal) -> {
             // If Kafka Streams or a user has created the topic, its settings may refuse the stored times.
             Journal.Topic topic = internal.topic();
             Map<String, String> settings = EventTimeTopics.settings(topic.config());
             cluster.create(name, new Journal.Topic(topic.partitions(), topic.replicationFactor(), settings));
-            String store = name.substring(id.length() + 1, name.lastIndexOf('-'));
-            String kind = StoreDefinition.parse(saved.definitions().getOrDefault(store, ""))
-                    .get(StoreDefinition.KIND);
-            append(name, internal.records(), name.endsWith(InternalTopics.CHANGELOG) && kind.equals("window"));
+            append(name, internal.records(), application.hasWindows(name, saved.definitions()));
         });
         saved.grown().forEach(cluster.logClient()::growTopic);
-        Map<String, String> entries = cluster.definitions(id);
-        entries.replaceAll((key, value) -> "");
-        entries.putAll(saved.definitions());
-        if (!entries.isEmpty()) {
-            CompactedTopic.write(
-                    cluster.logClient(), id, id + InternalTopics.DEFINITIONS, entries, System.currentTimeMillis());
-        }
-        ProgressTopic.writeCommits(cluster.logClient(), id, offsets);
+        application.setDefinitions(saved.definitions());
+        application.setCommits(offsets);
     }
 }

@@ -2,8 +2,8 @@ package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.pipeline.row.RowNames;
 import io.splashdam.pipeline.task.Withdrawal;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.time.PositionHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -64,18 +64,10 @@ final class Corrections {
         String keptMs = copier.cluster().logClient().topicSettings(topic).getOrDefault("delete.retention.ms", "0");
         // A later deletion may have left no trace.
         if (!isSameTopic || System.currentTimeMillis() - savedAtMs >= Long.parseLong(keptMs)) {
-            copier.archive()
-                    .read(
-                            content,
-                            (partition, index, row) -> add(
-                                    ends.size() == savedEnds.size() || row.key().isNull()
-                                            ? partition
-                                            : PartitionHash.partition(
-                                                    row.key().bytes(),
-                                                    row.key().at(),
-                                                    row.key().length(),
-                                                    ends.size()),
-                                    row));
+            copier.archive().read(content, (partition, index, row) -> {
+                byte[] key = ends.size() == savedEnds.size() ? null : row.key().copyOfBytes();
+                add(key == null ? partition : LogClient.partitionOf(key, ends.size()), row);
+            });
         }
         copier.read(
                 topic,

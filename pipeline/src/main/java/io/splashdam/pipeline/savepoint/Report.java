@@ -1,11 +1,10 @@
 package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.pipeline.ResetReport;
-import io.splashdam.streams.engine.changes.StoreDefinition;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Collects a {@link ResetReport}. Used by one thread. */
 final class Report {
@@ -21,18 +20,10 @@ final class Report {
     }
 
     void noteUnsavedStores(String id, Map<String, String> definitions, String command) {
-        definitions.forEach((store, text) -> {
-            StoreDefinition definition = StoreDefinition.parse(text);
-            String changelog = definition.get(StoreDefinition.CHANGELOG);
-            if (Set.of(StoreDefinition.NONE, StoreDefinition.INPUT).contains(changelog)
-                    && definition.get(StoreDefinition.GIVEN_UP).isEmpty()) {
-                note("store " + store + " of " + id
+        StoredApplication.storesWithoutChangelog(definitions)
+                .forEach((store, isRestored) -> note("store " + store + " of " + id
                         + " has no changelog of its own, and is not saved; after " + command + ", it "
-                        + (changelog.equals(StoreDefinition.NONE)
-                                ? "is empty"
-                                : "has what compaction has left of its input"));
-            }
-        });
+                        + (isRestored ? "has what compaction has left of its input" : "is empty")));
     }
 
     ResetReport build(boolean hasChanges) {

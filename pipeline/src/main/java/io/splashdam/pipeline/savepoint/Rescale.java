@@ -7,16 +7,14 @@ import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.reset.Cluster;
-import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.log.LogClient.Commit;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.ResetState;
-import io.splashdam.streams.engine.plan.ExecutionPlan;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import io.splashdam.streams.engine.plan.StartFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,7 +59,7 @@ final class Rescale {
                 operation.applications().stream().map(request::idOf).distinct().toList();
         List<String> ids = named.isEmpty() ? all : named;
         List<String> interrupted = all.stream()
-                .filter(id -> cluster.marker(id) instanceof ResetState.PendingRescale)
+                .filter(id -> cluster.application(id).state() instanceof ResetState.PendingRescale)
                 .toList();
         interrupted.forEach(id -> report.step("complete", id, "an earlier rescale was interrupted"));
         // The other applications of the pipeline wait for the tasks that they know.
@@ -83,17 +81,16 @@ final class Rescale {
         Map<String, Rescaling> plans = new LinkedHashMap<>();
         Set<String> unknown = new TreeSet<>(operation.keyedStores());
         for (String id : ids) {
-            var unused = ResetMarker.generation(cluster.logClient(), id);
+            cluster.application(id).expectNothingPending();
             Rescaling rescaling = planner.apply(id);
-            ExecutionPlan plan = rescaling.tasks().plan();
-            unknown.removeAll(plan.topology().storeNames());
-            rescaling.tasks().kept().forEach((store, reason) -> report.step("keep store", id + " " + store, reason));
+            unknown.removeAll(rescaling.storeNames());
+            rescaling.keptStores().forEach((store, reason) -> report.step("keep store", id + " " + store, reason));
             if (rescaling.moves().isEmpty()) {
-                report.step("keep", id, "tasks: " + plan.tasks().taskCount());
+                report.step("keep", id, "tasks: " + rescaling.taskCount());
                 continue;
             }
             plans.put(id, rescaling);
-            report.noteUnsavedStores(id, cluster.definitions(id), "the rescale");
+            report.noteUnsavedStores(id, cluster.application(id).definitions(), "the rescale");
             for (Rescaling.Move move : rescaling.moves()) {
                 report.step(
                         move.store().isEmpty() ? "repartition" : "move store",
@@ -103,10 +100,11 @@ final class Rescale {
             report.step(
                     "run",
                     id,
-                    plan.tasks().taskCount() + " tasks, "
-                            + (plan.exchange().hasTopics()
-                                    ? "which threads and instances can share"
-                                    : "on one instance (exchange=local), because " + plan.reasonForOneInstance()));
+                    rescaling.taskCount() + " tasks, "
+                            + rescaling
+                                    .reasonForOneInstance()
+                                    .map(reason -> "on one instance (exchange=local), because " + reason)
+                                    .orElse("which threads and instances can share"));
         }
         if (!unknown.isEmpty()) {
             throw new PipelineException(
@@ -130,11 +128,11 @@ final class Rescale {
     private void copy(String id, Rescaling rescaling) {
         TopicArchive archive = new TopicArchive(cluster, id);
         Copier copier = new Copier(cluster, archive, request.progress());
-        int replicas = cluster.describe(id + InternalTopics.DEFINITIONS).replicationFactor();
+        int replicas = cluster.describe(id + StoredApplication.DEFINITIONS).replicationFactor();
         archive.prepare(replicas);
         var saved = new Manifest.Application(
-                cluster.definitions(id), new ArrayList<>(), new TreeMap<>(), rescaling.grown());
-        rescaling.definitions().forEach((key, definition) -> saved.definitions().put(key, definition.toString()));
+                cluster.application(id).definitions(), new ArrayList<>(), new TreeMap<>(), rescaling.grown());
+        saved.definitions().putAll(rescaling.definitions());
         rescaling
                 .offsets()
                 .forEach((input, commit) ->

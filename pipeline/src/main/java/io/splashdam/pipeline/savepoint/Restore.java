@@ -15,7 +15,6 @@ import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.reset.Cluster;
-import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.Stopped;
@@ -23,9 +22,9 @@ import io.splashdam.pipeline.reset.TopicOwners;
 import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.pipeline.task.Withdrawal.Return;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.input.InputRows;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetState;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +116,9 @@ final class Restore {
     }
 
     private void plan() {
-        manifest.applications().keySet().forEach(id -> journal.addPending(cluster.marker(id)));
+        manifest.applications()
+                .keySet()
+                .forEach(id -> journal.addPending(cluster.application(id).state()));
         Stream.concat(operation.kept().stream(), operation.skipped().stream())
                 .filter(topic -> !manifest.outputs().containsKey(topic))
                 .forEach(topic -> {
@@ -197,7 +198,7 @@ final class Restore {
     private void planApplication(Part part, Set<String> present) {
         Manifest.Application saved =
                 Objects.requireNonNull(manifest.applications().get(part.id()));
-        present.remove(part.id() + InternalTopics.DEFINITIONS);
+        present.remove(part.id() + StoredApplication.DEFINITIONS);
         present.removeAll(saved.topics().keySet());
         present.forEach(topic -> report.step("delete topic", topic, "internal topic of " + part.id()));
         saved.topics()
@@ -357,7 +358,8 @@ final class Restore {
                         each.input(),
                         copy == null && !deleted.contains(each.topic())
                                 ? each.commit()
-                                : new InputRows(Objects.requireNonNull(each.inCopy())).inCopy(index -> first + index));
+                                : StoredApplication.inCopy(
+                                        Objects.requireNonNull(each.inCopy()), index -> first + index));
             }
             copier.install(id, saved, offsets);
         });

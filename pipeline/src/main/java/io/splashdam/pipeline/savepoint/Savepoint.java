@@ -17,10 +17,8 @@ import io.splashdam.pipeline.reset.Start;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.reset.TopicOwners;
 import io.splashdam.pipeline.task.Withdrawal;
-import io.splashdam.streams.engine.commit.ProgressTopic;
-import io.splashdam.streams.engine.input.InputRows;
 import io.splashdam.streams.engine.log.LogClient.Commit;
-import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,8 +89,9 @@ final class Savepoint {
 
     private void save(Part part, InternalTopics found) {
         String id = part.id();
-        var unused = ResetMarker.generation(cluster.logClient(), id);
-        var saved = new Manifest.Application(cluster.definitions(id), new ArrayList<>(), new TreeMap<>(), Map.of());
+        cluster.application(id).expectNothingPending();
+        var saved = new Manifest.Application(
+                cluster.application(id).definitions(), new ArrayList<>(), new TreeMap<>(), Map.of());
         if (saved.definitions().isEmpty() && !found.doubtful().isEmpty() && part instanceof UnknownApplication) {
             throw new PipelineException(
                     Reason.INVALID,
@@ -109,15 +108,15 @@ final class Savepoint {
                 topic -> manifest.topicIds().put(topic, cluster.logClient().topicId(topic)));
         report.step("save offsets", id, String.join(", ", inputs));
         found.own().stream()
-                .filter(topic -> InternalTopics.isRepartition(id, topic))
+                .filter(topic -> StoredApplication.isRepartition(id, topic))
                 .forEach(inputs::add);
-        Map<TopicPartition, Commit> commits = ProgressTopic.readCommits(cluster.logClient(), id);
+        Map<TopicPartition, Commit> commits = cluster.application(id).commits();
         inputs.forEach(topic -> cluster.offsets(topic, Start.BEGINNING)
                 .forEach((input, first) -> saved.offsets()
                         .add(new Manifest.Offset(
                                 topic, input.partition(), commits.getOrDefault(input, Commit.at(first)), null))));
         for (String topic : found.own()) {
-            if (InternalTopics.hasInternalName(id, topic)) {
+            if (StoredApplication.hasInternalName(id, topic)) {
                 Manifest.Part records = inputs.contains(topic)
                         ? saveUnread(topic, cluster.ends(topic))
                         : saveAll("save state", topic, cluster.ends(topic));
@@ -156,8 +155,7 @@ final class Savepoint {
         List<TreeMap<Long, Long>> counts =
                 ends.stream().map(end -> new TreeMap<>(Map.of(end, 0L))).toList();
         manifest.offsetsIn(topic)
-                .forEach(each -> new InputRows(each.commit())
-                        .offsets()
+                .forEach(each -> StoredApplication.offsetsOf(each.commit())
                         .forEach(offset -> counts.get(each.partition()).put(offset, 0L)));
         Manifest.Part part = copier.archive()
                 .write(file ->
@@ -174,8 +172,8 @@ final class Savepoint {
     }
 
     private static Manifest.Offset inCopy(Manifest.Offset old, TreeMap<Long, Long> counts) {
-        Commit moved = new InputRows(old.commit())
-                .inCopy(offset -> counts.headMap(offset).values().stream().reduce(0L, Long::sum));
+        Commit moved = StoredApplication.inCopy(
+                old.commit(), offset -> counts.headMap(offset).values().stream().reduce(0L, Long::sum));
         return new Manifest.Offset(old.topic(), old.partition(), old.commit(), moved);
     }
 }

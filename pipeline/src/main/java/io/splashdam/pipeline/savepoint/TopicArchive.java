@@ -3,16 +3,16 @@ package io.splashdam.pipeline.savepoint;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.state.changelog.ChangelogReader;
-import io.splashdam.streams.engine.log.CompactedTopic;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.operator.Row;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,7 +27,7 @@ final class TopicArchive extends Archive {
 
     TopicArchive(Cluster cluster, String applicationId) {
         this.cluster = cluster;
-        this.topic = applicationId + ResetMarker.RESCALE_SUFFIX;
+        this.topic = cluster.application(applicationId).rescaleTopic();
     }
 
     void prepare(int replicas) {
@@ -52,7 +52,8 @@ final class TopicArchive extends Archive {
     OutputStream create(String name) {
         Appender appender = new Appender(cluster, topic);
         int partition = name.equals(MANIFEST) ? 1 : 0;
-        Row row = CompactedTopic.row(name, "", System.currentTimeMillis());
+        Row row =
+                Row.reusable().wrap(name.getBytes(StandardCharsets.UTF_8), null, System.currentTimeMillis(), List.of());
         return new BufferedOutputStream(new OutputStream() {
             @Override
             public void write(int value) {

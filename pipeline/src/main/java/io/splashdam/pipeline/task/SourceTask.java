@@ -15,7 +15,6 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
-import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.time.LoadHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -350,7 +349,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             return 0;
         }
         byte[] by = key == null ? sourcePartition.getBytes(StandardCharsets.UTF_8) : key;
-        return PartitionHash.partition(by, 0, by.length, partitions);
+        return LogClient.partitionOf(by, partitions);
     }
 
     @Override

@@ -42,11 +42,13 @@ import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -330,8 +332,23 @@ public final class Rescaling {
         return commit == null ? CommitMetadata.NONE : CommitMetadata.decode(commit.metadata());
     }
 
-    public MoreTasks tasks() {
-        return tasks;
+    /** Returns the number of tasks after the rescale. */
+    public int taskCount() {
+        return plan.tasks().taskCount();
+    }
+
+    /** Returns why one instance has to run all tasks, or nothing if instances can share them. */
+    public Optional<String> reasonForOneInstance() {
+        return plan.exchange().hasTopics() ? Optional.empty() : Optional.of(plan.reasonForOneInstance());
+    }
+
+    public Collection<String> storeNames() {
+        return topology.storeNames();
+    }
+
+    /** Returns the stores that keep their tasks, with the reasons. */
+    public Map<String, String> keptStores() {
+        return tasks.kept();
     }
 
     /** Returns no moves if nothing changes. */
@@ -350,7 +367,9 @@ public final class Rescaling {
     }
 
     /** Returns the entries of the {@link StoreDefinitions}. */
-    public Map<String, StoreDefinition> definitions() {
-        return definitions;
+    public Map<String, String> definitions() {
+        Map<String, String> texts = new TreeMap<>();
+        definitions.forEach((key, definition) -> texts.put(key, definition.toString()));
+        return texts;
     }
 }

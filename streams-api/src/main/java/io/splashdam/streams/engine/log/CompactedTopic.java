@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Reads and writes a small compacted topic with one partition, whose keys and values are text. */
 public final class CompactedTopic {
@@ -45,6 +46,25 @@ public final class CompactedTopic {
             Outputs.TopicOutput output = writer.topic(topic);
             values.forEach((key, value) -> output.append(0, row(key, value.toString(), nowMs)));
             writer.commit();
+        }
+    }
+
+    /** Writes some values to a partition of an existing topic, without a format version. An empty value deletes its key. */
+    public static void append(
+            LogClient logClient, String topic, int partition, Map<String, String> values, long nowMs) {
+        try (OutputTransaction writer = logClient.writer(topic, "reset")) {
+            values.forEach((key, value) -> writer.topic(topic).append(partition, row(key, value, nowMs)));
+            writer.commit();
+        }
+    }
+
+    /** Deletes the selected keys in all partitions of any compacted topic. */
+    public static void deleteKeys(LogClient logClient, String topic, Predicate<String> isSelected, long nowMs) {
+        for (int partition = logClient.partitionCount(topic) - 1; partition >= 0; partition--) {
+            Map<String, String> deleted = read(logClient, topic, partition);
+            deleted.keySet().removeIf(isSelected.negate());
+            deleted.replaceAll((key, value) -> "");
+            append(logClient, topic, partition, deleted, nowMs);
         }
     }
 

@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.engine.time.InputHold;
@@ -48,6 +49,11 @@ public interface LogClient extends LogConnection {
     /** Returns true if the application has changed how the producer chooses the partition of a key. */
     default boolean hasOwnPartitioner() {
         return false;
+    }
+
+    /** Returns the partition to which Kafka's default partitioner and the engine write a key. */
+    static int partitionOf(byte[] key, int partitions) {
+        return PartitionHash.partition(key, 0, key.length, partitions);
     }
 
     /** Returns true if instances of an application are known to run, with any exchange. */

@@ -1,0 +1,235 @@
+package io.splashdam.streams.engine.pipeline;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.FormatVersion;
+import io.splashdam.streams.engine.changes.StoreDefinition;
+import io.splashdam.streams.engine.changes.StoreDefinitions;
+import io.splashdam.streams.engine.commit.ProgressTopic;
+import io.splashdam.streams.engine.input.InputRows;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.InputHistory;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.ResetMarker;
+import io.splashdam.streams.engine.log.ResetState;
+import io.splashdam.streams.engine.operator.ReplayTarget;
+import io.splashdam.streams.engine.plan.Layout;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.topology.CallStore;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Reads and changes what the log holds for an application: its internal topics, the definitions of its stores, its commits, and
+ * the progress of its last reset. It needs no topology, and keeps no state. The application must be stopped while it is changed.
+ */
+public record StoredApplication(LogClient logClient, String id) {
+    /** Follows the application id in the name of the topic with the {@link #definitions}. */
+    public static final String DEFINITIONS = StoreDefinitions.topic("");
+
+    private static final String CHANGELOG = "-changelog";
+    private static final Pattern INTERNAL = Pattern.compile(".*-(changelog|repartition"
+            + "|subscription-(registration|response)-topic|SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
+
+    // ---------------------------------------------------------------- topics
+
+    /** Returns true if a topic has the name of a changelog or a repartition topic of an application. */
+    public static boolean hasInternalName(String id, String topic) {
+        return topic.startsWith(id + "-")
+                && INTERNAL.matcher(topic.substring(id.length() + 1)).matches();
+    }
+
+    /** Returns true if a topic has the name of a repartition topic of an application. */
+    public static boolean isRepartition(String id, String topic) {
+        return hasInternalName(id, topic) && !topic.endsWith(CHANGELOG);
+    }
+
+    /** Returns true for the internal topics whose names depend only on the id. The topic with the {@link #state} is not among them. */
+    public static boolean hasFixedName(String id, String topic) {
+        return topic.equals(id + DEFINITIONS)
+                || topic.equals(id + ProgressTopic.SUFFIX)
+                || topic.equals(id + ResetMarker.RESCALE_SUFFIX);
+    }
+
+    /** Returns the topic in which a rescale collects the new state. */
+    public String rescaleTopic() {
+        return id + ResetMarker.RESCALE_SUFFIX;
+    }
+
+    /**
+     * Returns the internal topics that the stores of the application have or may have.
+     *
+     * @param existing the names of all topics
+     * @param known topics that are known to be the application's. The result includes them
+     */
+    public Set<String> topicsOfStores(Set<String> existing, Set<String> known) {
+        Set<String> own = new HashSet<>(known);
+        existing.stream().filter(topic -> CallStore.isChangelog(id, topic)).forEach(own::add);
+        if (existing.contains(id + DEFINITIONS)) {
+            own.add(id + DEFINITIONS);
+            // The keys are stores, and repartition topics that were given up.
+            for (String key : CompactedTopic.read(logClient, id + DEFINITIONS).keySet()) {
+                String name = id + "-" + key;
+                own.addAll(
+                        isRepartition(id, name)
+                                ? List.of(name)
+                                : List.of(name + CHANGELOG, name + "-expiry" + CHANGELOG));
+            }
+        }
+        own.addAll(own.stream()
+                .filter(topic -> topic.endsWith("-store" + CHANGELOG))
+                .map(topic -> topic.substring(0, topic.lastIndexOf('-')) + ReplayTarget.TOPIC_SUFFIX)
+                .toList());
+        return own;
+    }
+
+    // ---------------------------------------------------------------- definitions
+
+    /** Returns the definitions of the stores and the decisions of the planner, as texts in a modifiable map. */
+    public Map<String, String> definitions() {
+        return logClient.topics().contains(id + DEFINITIONS)
+                ? CompactedTopic.read(logClient, id + DEFINITIONS)
+                : new TreeMap<>();
+    }
+
+    /** Replaces all {@link #definitions}. */
+    public void setDefinitions(Map<String, String> definitions) {
+        Map<String, String> entries = definitions();
+        entries.replaceAll((key, value) -> "");
+        entries.putAll(definitions);
+        if (!entries.isEmpty()) {
+            CompactedTopic.write(logClient, id, id + DEFINITIONS, entries, System.currentTimeMillis());
+        }
+    }
+
+    /** Returns true if an internal topic is the changelog of a window store, according to some {@link #definitions}. */
+    public boolean hasWindows(String topic, Map<String, String> definitions) {
+        String store = topic.substring(id.length() + 1, topic.lastIndexOf('-'));
+        String kind = StoreDefinition.parse(definitions.getOrDefault(store, "")).get(StoreDefinition.KIND);
+        return topic.endsWith(CHANGELOG) && kind.equals("window");
+    }
+
+    /** Returns the stores that have no changelog of their own, and for each of them whether its input topic restores it. */
+    public static Map<String, Boolean> storesWithoutChangelog(Map<String, String> definitions) {
+        Map<String, Boolean> stores = new LinkedHashMap<>();
+        definitions.forEach((store, text) -> {
+            StoreDefinition definition = StoreDefinition.parse(text);
+            String changelog = definition.get(StoreDefinition.CHANGELOG);
+            if (Set.of(StoreDefinition.NONE, StoreDefinition.INPUT).contains(changelog)
+                    && definition.get(StoreDefinition.GIVEN_UP).isEmpty()) {
+                stores.put(store, changelog.equals(StoreDefinition.INPUT));
+            }
+        });
+        return stores;
+    }
+
+    /** Returns true if a rescale has added tasks. */
+    public boolean isRescaled() {
+        return definitions().keySet().stream().anyMatch(StoredApplication::addsTasks);
+    }
+
+    private static boolean addsTasks(String key) {
+        return key.startsWith(StoreDefinitions.LAYOUT + Layout.PARTITIONS);
+    }
+
+    /**
+     * Deletes the {@link #definitions} except those with which a rescaled application gets the same tasks again (ADR 160). These
+     * stay in their topic, so an interruption cannot lose them.
+     */
+    public void keepOnlyRescale() {
+        Set<String> needed =
+                Set.of(StoreDefinitions.LAYOUT + Layout.ORIGIN, StoreDefinitions.EXCHANGE, FormatVersion.KEY);
+        CompactedTopic.deleteKeys(
+                logClient,
+                id + DEFINITIONS,
+                key -> !addsTasks(key)
+                        && !key.startsWith(StoreDefinitions.LAYOUT + Layout.KEYED)
+                        && !needed.contains(key),
+                System.currentTimeMillis());
+    }
+
+    // ---------------------------------------------------------------- commits
+
+    /** Returns the commits, including the progress that does not fit into their metadata in the group. */
+    public Map<TopicPartition, Commit> commits() {
+        return ProgressTopic.readCommits(logClient, id);
+    }
+
+    /** Replaces the commits of some partitions. */
+    public void setCommits(Map<TopicPartition, Commit> commits) {
+        ProgressTopic.writeCommits(logClient, id, commits);
+    }
+
+    /** Returns the offsets to which one of the {@link #commits} refers. Each writer of a partition can have its own. */
+    public static Stream<Long> offsetsOf(Commit commit) {
+        return new InputRows(commit).offsets();
+    }
+
+    /** Returns the same progress in a copy of the records, in which each of the {@linkplain #offsetsOf offsets} has another value. */
+    public static Commit inCopy(Commit commit, LongUnaryOperator offsetInCopy) {
+        return new InputRows(commit).inCopy(offsetInCopy);
+    }
+
+    // ---------------------------------------------------------------- resets
+
+    /** Returns the progress of the last operation that has changed the state. */
+    public ResetState state() {
+        return ResetMarker.state(logClient, id);
+    }
+
+    /** Sets the {@link #state}. The application refuses to start while an operation is pending. */
+    public void setState(ResetState state) {
+        mark(Map.of(ResetMarker.KEY, state.encode()));
+    }
+
+    /**
+     * Returns true if an operation has ever changed the state.
+     *
+     * @throws StartFailure if the last one has not finished
+     */
+    public boolean hasBeenReset() {
+        return !ResetMarker.generation(logClient, id).isEmpty();
+    }
+
+    /** Throws a {@link StartFailure} if an operation has not finished. */
+    public void expectNothingPending() {
+        var unused = hasBeenReset();
+    }
+
+    /** Records how far the application has come before a reset, so that the rows of its next start follow these events (ADR 173). */
+    public void keepProgress() {
+        mark(InputHistory.read(logClient, id).entries());
+    }
+
+    /** Returns the first offset in each partition of a topic that the application has never processed, also before a reset. */
+    public List<Long> processed(String topic) {
+        InputHistory history = InputHistory.read(logClient, id);
+        return IntStream.range(0, logClient.partitionCount(topic))
+                .mapToObj(number -> history.processed(new TopicPartition(topic, number)))
+                .toList();
+    }
+
+    /** Sets the {@link #processed} offsets of a topic whose records have got other offsets. */
+    public void setProcessed(String topic, List<Long> offsets) {
+        Map<String, String> entries = new HashMap<>();
+        for (int number = 0; number < offsets.size(); number++) {
+            entries.putAll(InputHistory.entryOf(new TopicPartition(topic, number), offsets.get(number), logClient));
+        }
+        mark(entries);
+    }
+
+    private void mark(Map<String, String> entries) {
+        String topic = ResetMarker.topicOf(id);
+        logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
+        CompactedTopic.append(logClient, topic, 0, entries, System.currentTimeMillis());
+    }
+}
