@@ -3,7 +3,6 @@ package io.splashdam.pipeline.definition;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.pipeline.TopologyOutline;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,11 +46,6 @@ public final class PipelineApplication implements Part {
 
     public TopologyOutline outline() {
         return outline;
-    }
-
-    /** Returns the engine's side of the topology. */
-    public ProcessorTopology topology() {
-        return definition.unwrap(ProcessorTopology.class);
     }
 
     @Override

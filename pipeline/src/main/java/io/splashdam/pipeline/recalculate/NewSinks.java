@@ -80,7 +80,7 @@ final class NewSinks {
         Map<TopicPartition, Commit> latest = new HashMap<>();
         review.removed(Part.Kind.SINK).stream()
                 .filter(part -> review.stored(part.key())
-                        .filter(entry -> entry.writes().equals(Review.results(sink)))
+                        .filter(entry -> entry.writes().equals(Versions.results(sink)))
                         .isPresent())
                 .map(part -> log.latestCommits(part.group(review.request.pipelineId())))
                 .forEach(commits -> commits.forEach((partition, commit) ->

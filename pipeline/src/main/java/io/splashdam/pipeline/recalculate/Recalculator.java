@@ -111,7 +111,7 @@ final class Recalculator {
             // Another part may still take the place of this one, and then has to know what it has written.
             Set<String> left = new TreeSet<>(entry.writes());
             left.removeAll(plan.emptied());
-            changes.put(Provenance.TYPE, part.key(), Review.retired(entry).withVersion(entry.fingerprint(), left));
+            changes.put(Provenance.TYPE, part.key(), Versions.retired(entry).withVersion(entry.fingerprint(), left));
         }
         for (Part part : plan.parts()) {
             changes.put(Provenance.TYPE, part.key(), afterwards(plan, part).with(UNFINISHED));
@@ -135,7 +135,7 @@ final class Recalculator {
         if (before.has(Cause.UNFINISHED)) {
             return before.without(reason -> reason.cause() != Cause.KEPT);
         }
-        Provenance fresh = Provenance.of(plan.review.fingerprint(part), Review.results(part));
+        Provenance fresh = Provenance.of(plan.review.fingerprint(part), Versions.results(part));
         return plan.keepsOldResults(part)
                 ? fresh.with(new Reason(Cause.KEPT, "its target also has results from before a recalculation"))
                 : fresh;

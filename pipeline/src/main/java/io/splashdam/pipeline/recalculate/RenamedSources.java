@@ -28,7 +28,7 @@ final class RenamedSources {
     /** A mirror replaces the records of another mirror. Other sources must also have the same settings. */
     private static Optional<RemovedPart> predecessor(Part source, Review review) {
         return review.removed(Part.Kind.SOURCE).stream()
-                .filter(each -> each.entry().writes().equals(Review.results(source)))
+                .filter(each -> each.entry().writes().equals(Versions.results(source)))
                 .filter(each -> each.entry().fingerprint().equals(review.fingerprint(source))
                         || (review.isMirror(source) && each.entry().shared().isEmpty()))
                 .findFirst();

@@ -6,7 +6,6 @@ import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
-import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.Part;
@@ -29,8 +28,6 @@ import io.splashdam.pipeline.task.SourceOffsets.Committed;
 import io.splashdam.pipeline.task.TopicHistory;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,7 +37,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -54,9 +50,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Review {
     private static final Logger log = LoggerFactory.getLogger(Review.class);
-
-    /** Precedes the target of a sink among its {@link #results}. No topic has such a name. */
-    private static final String TARGET = "target: ";
 
     final Request request;
 
@@ -97,9 +90,7 @@ final class Review {
         this.inputKinds = new InputKinds(definition().graph(), false);
         this.committed = SourceOffsets.committed(cluster.logClient(), snapshot, topicsBySource());
         graph.parts().forEach(this::reviewInput);
-        graph.parts().forEach(this::compareVersion);
-        graph.parts().forEach(this::noteOnlyCopy);
-        stored.forEach(this::findFormerOutputs);
+        new Versions(this, stored, entries).compare();
     }
 
     private Review(Review other) {
@@ -124,27 +115,6 @@ final class Review {
                 .collect(Collectors.toMap(ConnectorDefinition::name, ConnectorDefinition::topic));
     }
 
-    private void compareVersion(Part part) {
-        Provenance before = stored.get(part.key());
-        if (before == null) {
-            entries.put(part.key(), Provenance.of(fingerprint(part), results(part)));
-            if (!hasProgress(part)) {
-                findExpiredInput(part);
-                findUnknownWriters(part);
-            }
-            return;
-        }
-        entries.put(part.key(), before.withVersion(fingerprint(part), results(part)));
-        boolean hasChanged = !before.fingerprint().equals(fingerprint(part))
-                && !before.fingerprint().equals(Provenance.UNKNOWN)
-                && !fingerprint(part).equals(Provenance.UNKNOWN);
-        if (hasChanged && hasResults(part)) {
-            addChange(part);
-        } else if (isTargetRemoved(part)) {
-            add(part, Objects.requireNonNull(part.sink()).system() + " has been removed with its earlier results");
-        }
-    }
-
     /** Returns true if an unchanged sink would continue in the middle of its topics, although its target is gone. */
     boolean isTargetRemoved(Part part) {
         Provenance before = stored.get(part.key());
@@ -154,67 +124,6 @@ final class Review {
                 && !isReplacing(part)
                 && sink.isTargetRemoved(part.group(request.pipelineId()))
                 && hasProgress(part);
-    }
-
-    /** A new part is to get all records of the topics that the pipeline can write again. */
-    private void findExpiredInput(Part part) {
-        for (String topic : part.inputs()) {
-            if (canBeWrittenAgain(topic) && new History(topic(topic)).hasExpired()) {
-                add(part, "it has started after records of topic " + topic + " had expired");
-            }
-        }
-    }
-
-    /** The topic of a source that is no mirror has records that nothing can write again. */
-    private void noteOnlyCopy(Part part) {
-        if (part.isSource()) {
-            entries.put(part.key(), entry(part).withShared(isMirror(part) ? Set.of() : part.outputs()));
-        }
-    }
-
-    private void findUnknownWriters(Part part) {
-        for (String topic : part.outputs()) {
-            boolean isExplained = graph.writersOf(topic).stream().anyMatch(this::hasProgress)
-                    || stored.values().stream().anyMatch(entry -> entry.writes().contains(topic));
-            if (!isExplained && cluster.logClient().hasRecords(topic)) {
-                entries.put(part.key(), entry(part).withShared(topic));
-            }
-        }
-    }
-
-    /** What a part has written stays when the part is renamed, is removed, or writes elsewhere. Its successor has to remove it. */
-    private void findFormerOutputs(String key, Provenance before) {
-        Set<String> former = new TreeSet<>(before.writes());
-        Optional<Part> present =
-                graph.parts().stream().filter(part -> part.key().equals(key)).findAny();
-        present.ifPresent(part -> former.removeAll(results(part)));
-        for (String written : former) {
-            boolean isTarget = written.startsWith(TARGET);
-            if (!isTarget && !cluster.logClient().hasRecords(written)) {
-                continue;
-            }
-            String label = isTarget ? written.substring(TARGET.length()) : "topic " + written;
-            // The records of an earlier source are a part of the history.
-            for (Part successor :
-                    graph.parts(part -> !part.isSource() && results(part).contains(written))) {
-                // A recipient continues where its predecessor has stopped.
-                if (!Recipient.isRecipient(successor, this)) {
-                    add(successor, key + " no longer writes " + label + ", but its results are still there");
-                }
-                if (before.shared().contains(written)) {
-                    entries.put(successor.key(), entry(successor).withShared(written));
-                }
-                if (present.isEmpty()) {
-                    entries.put(key, retired(before));
-                }
-            }
-        }
-    }
-
-    /** Returns the entry of a part that is not in the pipeline, and cannot continue with its results if it returns. */
-    static Provenance retired(Provenance entry) {
-        return Provenance.of(entry.fingerprint(), Set.of())
-                .with(new Reason(Cause.STALE, "the pipeline has changed while this part was not in it"));
     }
 
     private void reviewInput(Part part) {
@@ -252,8 +161,7 @@ final class Review {
     }
 
     private void addConflicts(Set<String> applicationIds) {
-        graph.parts().stream()
-                .filter(part -> part.isApplication() && applicationIds.contains(part.id()))
+        graph.parts(part -> part.isApplication() && applicationIds.contains(part.id()))
                 .forEach(part -> addFound(part, Cause.CONFLICT, "its topology does not match its state"));
         for (TopicDefinition topic : graph.topics()) {
             wrongPartitions(topic.name())
@@ -276,22 +184,6 @@ final class Review {
                 .findAny();
     }
 
-    private void addChange(Part part) {
-        String text = part.isApplication() ? "its code or settings have changed" : "its settings have changed";
-        var change = new Reason(
-                Cause.CHANGED,
-                text,
-                "",
-                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
-        entries.put(
-                part.key(),
-                entry(part).without(each -> each.cause() == Cause.CHANGED).with(change));
-    }
-
-    private void add(Part part, String text) {
-        entries.put(part.key(), entry(part).with(new Reason(Cause.STALE, text)));
-    }
-
     private void addFound(Part part, Cause cause, String text) {
         found.computeIfAbsent(part, any -> new ArrayList<>()).add(new Reason(cause, text));
     }
@@ -304,12 +196,6 @@ final class Review {
 
     String fingerprint(Part part) {
         return Objects.requireNonNull(fingerprints.get(part.key()));
-    }
-
-    /** Returns where a part has its results: in its outputs, or in the target of a sink. */
-    static Set<String> results(Part part) {
-        SinkConnector sink = part.sink();
-        return sink == null ? part.outputs() : Set.of(TARGET + sink.system());
     }
 
     Provenance entry(Part part) {
@@ -442,7 +328,7 @@ final class Review {
         return graph.parts().stream()
                 .filter(part -> input(part).isPresent() && !isMirror(part) && hasProgress(part))
                 .filter(part -> inputKinds.rows().contains(topicOf(part).name()))
-                .collect(Collectors.toMap(part -> part.id(), part -> {
+                .collect(Collectors.toMap(Part::id, part -> {
                     String text = "its new and changed rows apply from now on; to apply them to all events, use "
                             + Remedy.reread(part.id());
                     return difference(part, new Reason(Cause.CHANGED, text));
