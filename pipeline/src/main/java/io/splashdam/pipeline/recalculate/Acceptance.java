@@ -45,14 +45,15 @@ final class Acceptance {
         review.graph.parts().stream()
                 .filter(review::isTargetRemoved)
                 .forEach(sink -> acceptRemovedTarget(review, sink));
-        review.records.write(review.changedEntries());
-        review.records.update(
-                Provenance.TYPE, review.graph.parts().stream().map(Part::key).toList(), (key, entry) -> {
+        List<String> keys = review.graph.parts().stream().map(Part::key).toList();
+        review.changedEntries()
+                .update(Provenance.TYPE, keys, (key, entry) -> {
                     Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
                     boolean isMirror =
                             sources.stream().anyMatch(source -> source.key().equals(key) && review.isMirror(source));
                     return isMirror ? accepted.with(ACCEPTED) : accepted;
-                });
+                })
+                .write();
         return review.differences(any -> true);
     }
 

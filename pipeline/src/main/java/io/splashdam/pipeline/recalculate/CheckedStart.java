@@ -3,8 +3,8 @@ package io.splashdam.pipeline.recalculate;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
-import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.runtime.PipelineInstance;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class CheckedStart {
 
     private final PipelineRecords records;
 
-    private final Changes changes;
+    private final Snapshot changes;
 
     private final List<String> warnings;
 
@@ -53,7 +53,7 @@ public final class CheckedStart {
             boolean forgetsServiceOptions) {
         this.instance = instance;
         this.records = instance.records();
-        this.changes = review.changedEntries();
+        this.changes = review.addChangedEntries(records.read());
         this.warnings = warnings;
         this.mirroredTables = review.mirroredTables();
         this.forgetsServiceOptions = forgetsServiceOptions;
@@ -82,7 +82,7 @@ public final class CheckedStart {
 
     /** Stores what the next results come from. Called when the checks of the start have passed, and before any record flows. */
     public void record() {
-        records.write(changes);
+        changes.write();
         unmatched = UnmatchedEvents.beforeRun(mirroredTables, instance);
         warnings.forEach(log::warn);
         if (forgetsServiceOptions) {

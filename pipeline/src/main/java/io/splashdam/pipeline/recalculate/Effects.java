@@ -226,7 +226,7 @@ final class Effects {
             stopped.fence();
         }
         // The new code may process records, even if the recalculation is then refused.
-        review.records.write(review.changedEntries());
+        review.changedEntries().write();
         List<Part> runnable = runnable();
         // The results that wait for late records can be released only if all applications take part.
         boolean runsAll = runnable.containsAll(chain.applications);

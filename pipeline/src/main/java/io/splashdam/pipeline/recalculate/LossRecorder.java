@@ -109,7 +109,9 @@ final class LossRecorder {
             return;
         }
         try {
-            records.update(Provenance.TYPE, List.of(part.key()), (key, before) -> before.with(reason));
+            records.read()
+                    .update(Provenance.TYPE, List.of(part.key()), (key, before) -> before.with(reason))
+                    .write();
             recorded.add(entry);
         } catch (RuntimeException e) {
             log.warn("Later runs will not know about {} that {}: {}", part, reason.text(), e.getMessage());

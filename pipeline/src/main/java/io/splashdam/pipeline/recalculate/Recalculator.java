@@ -5,7 +5,7 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
-import io.splashdam.pipeline.records.Changes;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.reread.TopicRewrite;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetOperation;
@@ -42,8 +42,7 @@ final class Recalculator {
     static void execute(RecalculationPlan plan, TopicRewrite.Wait wait) throws InterruptedException {
         Review review = plan.review;
         Request request = review.request;
-        review.records.write(review.changedEntries());
-        review.records.write(markedAsUnfinished(plan));
+        markAsUnfinished(plan);
         plan.effects().record(plan.emptied());
 
         plan.parts().stream()
@@ -69,10 +68,11 @@ final class Recalculator {
                 UnmatchedEvents.forget(review.topicOf(source));
             }
         }
-        review.records.update(
-                Provenance.TYPE,
-                plan.parts().stream().map(Part::key).toList(),
-                (key, entry) -> entry.without(UNFINISHED::equals));
+        List<String> keys = plan.parts().stream().map(Part::key).toList();
+        review.records
+                .read()
+                .update(Provenance.TYPE, keys, (key, entry) -> entry.without(UNFINISHED::equals))
+                .write();
     }
 
     private static void startOver(Part sink, Set<String> topics, Request request) {
@@ -104,8 +104,8 @@ final class Recalculator {
                 .forEach(sink -> startOver(sink, plan.rewritten(), plan.review.request));
     }
 
-    private static Changes markedAsUnfinished(RecalculationPlan plan) {
-        Changes changes = new Changes();
+    private static void markAsUnfinished(RecalculationPlan plan) {
+        Snapshot changes = plan.review.changedEntries();
         for (RemovedPart part : plan.review.removed()) {
             Provenance entry = part.entry();
             // Another part may still take the place of this one, and then has to know what it has written.
@@ -115,18 +115,14 @@ final class Recalculator {
         }
         for (Part part : plan.parts()) {
             changes.put(Provenance.TYPE, part.key(), afterwards(plan, part).with(UNFINISHED));
-            if (part.isSink()) {
-                if (plan.restarts().replacesTarget(part)) {
-                    changes.put(
-                            TargetReplacement.TYPE,
-                            part.key(),
-                            new TargetReplacement.Due(plan.review.fingerprint(part)));
-                } else {
-                    changes.delete(TargetReplacement.TYPE, part.key());
-                }
+            if (part.isSink() && plan.restarts().replacesTarget(part)) {
+                changes.put(
+                        TargetReplacement.TYPE, part.key(), new TargetReplacement.Due(plan.review.fingerprint(part)));
+            } else {
+                changes.delete(TargetReplacement.TYPE, part.key());
             }
         }
-        return changes;
+        changes.write();
     }
 
     /** The first attempt has recorded what stays. A repetition no longer finds the progress that shows it. */

@@ -2,7 +2,6 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Provenance;
-import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.task.SourceOffsets;
 import java.util.Optional;
 
@@ -36,7 +35,10 @@ final class RenamedSources {
 
     private static void adopt(Part source, RemovedPart former, Review review) {
         SourceOffsets.adopt(review.records, source.id(), former.id());
-        review.records.write(
-                new Changes().put(Provenance.TYPE, source.key(), former.entry()).delete(Provenance.TYPE, former.key()));
+        review.records
+                .read()
+                .put(Provenance.TYPE, source.key(), former.entry())
+                .delete(Provenance.TYPE, former.key())
+                .write();
     }
 }

@@ -15,7 +15,6 @@ import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
-import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.reread.InputTopic;
@@ -278,11 +277,16 @@ final class Review {
         return new Difference(part.toString(), reason.cause().kind(), text, affected);
     }
 
-    /** Returns what a start has to store. A sink that has changed may have another target, which it must not replace. */
-    Changes changedEntries() {
+    /** Returns what a start has to store. It must be written while the log client of this review is open. */
+    Snapshot changedEntries() {
+        return addChangedEntries(records.read());
+    }
+
+    /** Does the same with another snapshot. A sink that has changed may have another target, which it must not replace. */
+    Snapshot addChangedEntries(Snapshot changes) {
         Map<String, Provenance> changed = new TreeMap<>(entries);
         changed.entrySet().removeAll(stored.entrySet());
-        Changes changes = new Changes().putAll(Provenance.TYPE, changed);
+        changed.forEach((key, entry) -> changes.put(Provenance.TYPE, key, entry));
         graph.parts().stream()
                 .filter(part -> replacing.containsKey(part.key()) && !isReplacing(part))
                 .forEach(part -> changes.delete(TargetReplacement.TYPE, part.key()));

@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.connector.Replacement;
-import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.task.PendingReplacement;
@@ -50,7 +49,7 @@ final class TargetReplacement implements PendingReplacement {
 
     @Override
     public void finish() {
-        records.write(new Changes().delete(TYPE, key));
+        records.delete(TYPE, key);
         isDone = true;
     }
 }

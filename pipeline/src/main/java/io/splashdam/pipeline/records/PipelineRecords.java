@@ -6,13 +6,12 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
-import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -95,18 +94,24 @@ public final class PipelineRecords {
 
     /** Returns the committed records, or none if the topic does not exist. */
     public Snapshot read() {
-        return new Snapshot(partition -> {
-            if (!exists()) {
-                return Map.of();
-            }
-            Map<String, String> values = CompactedTopic.read(logClient, topic, partition);
-            checkFormat(topic, values.get(FormatVersion.KEY));
-            return values;
-        });
+        return read("");
+    }
+
+    /** Returns only the records whose names have a prefix, to save heap. No other records may be changed with it. */
+    public Snapshot read(String namePrefix) {
+        return new Snapshot(this, namePrefix);
     }
 
     public <T> Optional<T> get(RecordType<T> type, String name) {
         return read().get(type, name);
+    }
+
+    public <T> void put(RecordType<T> type, String name, T value) {
+        read().put(type, name, value).write();
+    }
+
+    public void delete(RecordType<?> type, String name) {
+        read().delete(type, name).write();
     }
 
     /** Returns a number that changes with each write to the partition of a type. It is much cheaper than {@link #read}. */
@@ -130,32 +135,15 @@ public final class PipelineRecords {
         return true;
     }
 
-    public <T> void put(RecordType<T> type, String name, T value) {
-        write(new Changes().put(type, name, value));
+    Map<String, String> readPartition(int partition) {
+        Map<String, String> values =
+                exists() ? CompactedTopic.read(logClient, topic, partition) : new LinkedHashMap<>();
+        checkFormat(topic, values.get(FormatVersion.KEY));
+        return values;
     }
 
-    /** Deletes a record, if it exists. */
-    public void delete(RecordType<?> type, String name) {
-        if (get(type, name).isPresent()) {
-            write(new Changes().delete(type, name));
-        }
-    }
-
-    /** Changes the records with some names. Missing records are left out. */
-    public <T> void update(RecordType<T> type, Collection<String> names, BiFunction<String, T, T> change) {
-        Changes changes = new Changes();
-        read().all(type).forEach((name, value) -> {
-            T next = names.contains(name) ? change.apply(name, value) : value;
-            if (!next.equals(value)) {
-                changes.put(type, name, next);
-            }
-        });
-        write(changes);
-    }
-
-    /** Writes some changes, and returns when they are durable. */
-    public void write(Changes changes) {
-        if (changes.partitions.isEmpty()) {
+    void write(Map<Integer, Map<String, String>> changes) {
+        if (changes.isEmpty()) {
             return;
         }
         create();
@@ -166,11 +154,10 @@ public final class PipelineRecords {
         }
     }
 
-    /** Writes some changes with the next commit of a transaction. The topic must exist. */
-    public void write(Changes changes, OutputTransaction transaction) {
+    void write(Map<Integer, Map<String, String>> changes, OutputTransaction transaction) {
         long nowMs = System.currentTimeMillis();
         String version = String.valueOf(FormatVersion.APPLICATION.current());
-        changes.partitions.forEach((partition, values) -> {
+        changes.forEach((partition, values) -> {
             var output = transaction.topic(topic);
             // The version must be stored before anything that another version would misread.
             output.append(partition, CompactedTopic.row(FormatVersion.KEY, version, nowMs));

@@ -9,11 +9,8 @@ public record RestoredTopic(String name) {
 
     /** Records the restore in all pipelines of a log. */
     public static void announce(LogClient logClient, String topic) {
-        String topicId = logClient.topicId(topic);
         for (PipelineRecords records : PipelineRecords.ofAllPipelines(logClient)) {
-            if (!isIn(records.read(), topicId)) {
-                records.put(TYPE, topicId, new RestoredTopic(topic));
-            }
+            records.put(TYPE, logClient.topicId(topic), new RestoredTopic(topic));
         }
     }
 

@@ -1,18 +1,30 @@
 package io.splashdam.pipeline.records;
 
+import io.splashdam.streams.engine.log.OutputTransaction;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
-/** Holds the committed records of a pipeline. It reads each partition once, when that is first needed. Used by one thread. */
+/**
+ * Holds the committed records of a pipeline, and the changes that have been made here. It reads each partition once, when that is
+ * first needed. Only changes that have an effect are written. Used by one thread at a time.
+ */
 public final class Snapshot {
-    private final Function<Integer, Map<String, String>> reader;
+    private final PipelineRecords records;
+    private final String namePrefix;
+
+    /** The encoded values, by partition and key. */
     private final Map<Integer, Map<String, String>> partitions = new HashMap<>();
 
-    Snapshot(Function<Integer, Map<String, String>> reader) {
-        this.reader = reader;
+    /** The same for the changes that have not been written. An empty value deletes its key. */
+    private final Map<Integer, Map<String, String>> changes = new HashMap<>();
+
+    Snapshot(PipelineRecords records, String namePrefix) {
+        this.records = records;
+        this.namePrefix = namePrefix;
     }
 
     public <T> Optional<T> get(RecordType<T> type, String name) {
@@ -36,7 +48,45 @@ public final class Snapshot {
         return found;
     }
 
+    public <T> Snapshot put(RecordType<T> type, String name, T value) {
+        String text = type.encoder().apply(value);
+        return text.equals(partitionOf(type).put(type.key(name), text)) ? this : change(type, name, text);
+    }
+
+    public Snapshot delete(RecordType<?> type, String name) {
+        return partitionOf(type).remove(type.key(name)) == null ? this : change(type, name, "");
+    }
+
+    /** Changes the records with some names. Missing records are left out. */
+    public <T> Snapshot update(RecordType<T> type, Collection<String> names, BiFunction<String, T, T> change) {
+        for (String name : names) {
+            get(type, name).ifPresent(value -> put(type, name, change.apply(name, value)));
+        }
+        return this;
+    }
+
+    /** Writes the changes, and returns when they are durable. */
+    public void write() {
+        records.write(changes);
+        changes.clear();
+    }
+
+    /** Writes the changes with the next commit of a transaction. The topic must exist. */
+    public void write(OutputTransaction transaction) {
+        records.write(changes, transaction);
+        changes.clear();
+    }
+
+    private Snapshot change(RecordType<?> type, String name, String text) {
+        changes.computeIfAbsent(type.partition(), any -> new LinkedHashMap<>()).put(type.key(name), text);
+        return this;
+    }
+
     private Map<String, String> partitionOf(RecordType<?> type) {
-        return partitions.computeIfAbsent(type.partition(), reader);
+        return partitions.computeIfAbsent(type.partition(), partition -> {
+            Map<String, String> values = records.readPartition(partition);
+            values.keySet().removeIf(key -> !key.startsWith(namePrefix, key.indexOf('/') + 1));
+            return values;
+        });
     }
 }

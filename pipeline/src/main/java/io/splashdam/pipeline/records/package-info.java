@@ -3,8 +3,8 @@
  * {@link io.splashdam.pipeline.records.RecordType} beside its Java record, and knows nothing of keys, formats or the topic.
  *
  * <pre>
- *   sources, in their transactions ─► Changes ─► PipelineRecords ─► partition 0 ─► Snapshot; the engine follows the loads
- *   starts, commands and users     ─► Changes ─► PipelineRecords ─► partition 1 ─► Snapshot
+ *   sources, in their transactions ◄─► Snapshot ◄─► PipelineRecords ◄─► partition 0 ─► the engine follows the loads
+ *   starts, commands and users     ◄─► Snapshot ◄─► PipelineRecords ◄─► partition 1
  * </pre>
  *
  * <p>The package has no threads.

@@ -5,7 +5,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.pipeline.records.Changes;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.reread.RewriteProgress.Before;
 import io.splashdam.pipeline.reread.RewriteProgress.Step;
 import io.splashdam.pipeline.task.ConnectRunner;
@@ -252,6 +252,7 @@ public final class TopicRewrite {
     private void copy(RewriteProgress progress, OutputTransaction transaction, Selection selection) {
         long maxBytes = Math.min(MAX_COMMIT_BYTES, logClient.maxTransactionBytes() / 2);
         List<Long> next = new ArrayList<>(progress.next());
+        Snapshot stored = topic.records().read();
         Row row = Row.reusable();
         topic.read(progress.start(), progress.ends(), (offset, record) -> {
             SourceRecord copy = selection.copyOf(offset, record);
@@ -260,15 +261,15 @@ public final class TopicRewrite {
                 transaction.topic(topic.name()).append(record.partition(), row);
                 next.set(record.partition(), offset + 1);
                 if (transaction.bufferedBytes() >= maxBytes) {
-                    commit(progress.withNext(next), transaction);
+                    commit(progress.withNext(next), stored, transaction);
                 }
             }
         });
-        commit(progress.withNext(next), transaction);
+        commit(progress.withNext(next), stored, transaction);
     }
 
-    private void commit(RewriteProgress progress, OutputTransaction transaction) {
-        topic.records().write(new Changes().put(RewriteProgress.TYPE, topic.progressName(), progress), transaction);
+    private void commit(RewriteProgress progress, Snapshot stored, OutputTransaction transaction) {
+        stored.put(RewriteProgress.TYPE, topic.progressName(), progress).write(transaction);
         transaction.commit();
     }
 

@@ -158,10 +158,12 @@ final class Reset {
     /** {@code splashdam run} treats a single application as a pipeline with the same id, and records its differences. */
     private void forgetDifferences() {
         new PipelineRecords(cluster.logClient(), request.pipelineId())
+                .read()
                 .update(
                         Provenance.TYPE,
                         scope.parts().stream().map(Part::key).toList(),
-                        (key, entry) -> Provenance.of(Provenance.UNKNOWN, entry.writes()));
+                        (key, entry) -> Provenance.of(Provenance.UNKNOWN, entry.writes()))
+                .write();
     }
 
     /** The keys of Kafka Connect's offsets are JSON arrays that begin with the name of the connector. */

@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.records.RestoredTopic;
@@ -18,9 +17,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores the boundaries of {@link ReplayOrder} among the {@link PipelineRecords}. Used by one thread at a time.
- */
+/** Stores the boundaries of {@link ReplayOrder} among the {@link PipelineRecords}. Used by one thread at a time. */
 public final class RunBoundaries {
     /** Named {@code TOPIC/ID/RULE/TIME}. */
     private static final RecordType<Boundary> BOUNDARY = RecordType.of("run-boundary", Boundary.class);
@@ -32,10 +29,7 @@ public final class RunBoundaries {
 
     private final LogClient logClient;
     private final PipelineRecords records;
-    private final Map<String, Boundary> boundaries = new HashMap<>();
-    private final Map<String, Live> live = new HashMap<>();
-    private List<String> readers = List.of();
-    private Changes changes = new Changes();
+    private Snapshot stored;
 
     /**
      * Identifies the records of a topic.
@@ -72,6 +66,7 @@ public final class RunBoundaries {
     RunBoundaries(LogClient logClient, String pipelineId) {
         this.logClient = logClient;
         this.records = new PipelineRecords(logClient, pipelineId);
+        this.stored = records.read();
     }
 
     /** Returns the offsets of all records of a topic that is not derived, by their names. */
@@ -86,38 +81,32 @@ public final class RunBoundaries {
 
     /** Gives some of the {@link #entriesOf} a topic other offsets. Ignores all other names. */
     public static void move(Map<String, List<Long>> moved, PipelineRecords records) {
-        records.update(
-                BOUNDARY,
-                moved.keySet(),
-                (name, old) -> new Boundary(old.rule(), old.timeMs(), moved.getOrDefault(name, old.starts())));
-        records.update(LIVE, moved.keySet(), (name, old) -> new Live(moved.getOrDefault(name, old.starts())));
+        Snapshot stored = records.read();
+        moved.forEach((name, starts) -> {
+            stored.update(BOUNDARY, List.of(name), (any, old) -> new Boundary(old.rule(), old.timeMs(), starts));
+            stored.update(LIVE, List.of(name), (any, old) -> new Live(starts));
+        });
+        stored.write();
     }
 
     /** Reads the boundaries of some inputs. Those of a topic that has been emptied are deleted by the next {@link #write}. */
     void read(List<Input> inputs) {
-        Snapshot stored = records.read();
-        if (readers.isEmpty()) {
-            readers = stored.get(READERS, RecordType.SINGLE)
-                    .map(Readers::applicationIds)
-                    .orElse(List.of());
-        }
+        stored = records.read();
         for (Input input : inputs) {
-            read(input, stored, BOUNDARY, boundaries);
-            read(input, stored, LIVE, live);
+            replaceFormerIds(input, BOUNDARY);
+            replaceFormerIds(input, LIVE);
         }
     }
 
-    private <T> void read(Input input, Snapshot stored, RecordType<T> type, Map<String, T> known) {
+    /** The records for an earlier topic with the same name apply only if the topic has been restored. */
+    private <T> void replaceFormerIds(Input input, RecordType<T> type) {
         boolean isRestored =
                 input.origins().stream().allMatch(origin -> RestoredTopic.isIn(stored, logClient.topicId(origin)));
         stored.under(type, input.topic() + "/").forEach((idAndRest, value) -> {
-            String name = input.topic() + "/" + idAndRest;
-            if (name.startsWith(input.prefix())) {
-                known.putIfAbsent(name, value);
-            } else {
-                changes.delete(type, name);
+            if (!idAndRest.startsWith(input.id() + "/")) {
+                stored.delete(type, input.topic() + "/" + idAndRest);
                 if (isRestored) {
-                    put(type, known, input.prefix() + idAndRest.substring(idAndRest.indexOf('/') + 1), value);
+                    stored.put(type, input.prefix() + idAndRest.substring(idAndRest.indexOf('/') + 1), value);
                 }
             }
         });
@@ -125,67 +114,56 @@ public final class RunBoundaries {
 
     /** Returns the boundaries of an input in the order of their times. */
     List<Boundary> of(Input input) {
-        return boundaries.entrySet().stream()
-                .filter(each -> each.getKey().startsWith(input.prefix()))
-                .map(Map.Entry::getValue)
+        return stored.under(BOUNDARY, input.prefix()).values().stream()
                 .sorted(Comparator.comparingLong(Boundary::timeMs))
                 .toList();
     }
 
     void add(Input input, Rule rule, long timeMs, List<Long> starts) {
-        put(BOUNDARY, boundaries, input.prefix() + rule + "/" + timeMs, new Boundary(rule, timeMs, starts));
+        stored.put(BOUNDARY, input.prefix() + rule + "/" + timeMs, new Boundary(rule, timeMs, starts));
     }
 
     /** Returns where the records begin that arrived after the last start, or null if that was not recorded. */
     @Nullable
     List<Long> live(Input input) {
-        Live found = live.get(input.liveName());
-        return found == null ? null : found.starts();
+        return stored.get(LIVE, input.liveName()).map(Live::starts).orElse(null);
     }
 
     /** An empty list deletes the record. */
     void setLive(Input input, List<Long> starts) {
-        if (!starts.isEmpty()) {
-            put(LIVE, live, input.liveName(), new Live(starts));
-        } else if (live.remove(input.liveName()) != null) {
-            changes.delete(LIVE, input.liveName());
+        if (starts.isEmpty()) {
+            stored.delete(LIVE, input.liveName());
+        } else {
+            stored.put(LIVE, input.liveName(), new Live(starts));
         }
     }
 
     /** Returns the ids of the applications that {@link #setReaders} has recorded. */
     List<String> readers() {
-        return readers;
+        return stored.get(READERS, RecordType.SINGLE)
+                .map(Readers::applicationIds)
+                .orElse(List.of());
     }
 
     void setReaders(List<String> applicationIds) {
-        if (!applicationIds.equals(readers)) {
-            readers = applicationIds;
-            changes.put(READERS, RecordType.SINGLE, new Readers(applicationIds));
-        }
-    }
-
-    private <T> void put(RecordType<T> type, Map<String, T> known, String name, T value) {
-        if (!value.equals(known.put(name, value))) {
-            changes.put(type, name, value);
-        }
+        stored.put(READERS, RecordType.SINGLE, new Readers(applicationIds));
     }
 
     /** Writes what has changed. */
     void write() {
-        records.write(changes);
-        changes = new Changes();
+        stored.write();
     }
 
     /** Returns the ranges of each partition of some inputs. */
     Map<TopicPartition, ReplayTimes.Ranges> ranges(List<Input> inputs) {
         Map<TopicPartition, ReplayTimes.Ranges> all = new HashMap<>();
         for (Input input : inputs) {
-            List<Boundary> ofInput = of(input);
-            IntStream.range(0, ofInput.isEmpty() ? 0 : logClient.partitionCount(input.topic()))
+            List<Boundary> boundaries = of(input);
+            IntStream.range(0, boundaries.isEmpty() ? 0 : logClient.partitionCount(input.topic()))
                     .forEach(number -> all.put(
                             new TopicPartition(input.topic(), number),
                             new ReplayTimes.Ranges(
-                                    ranges(ofInput, input.isDerived() ? 0 : number), input.isDerived())));
+                                    ranges(boundaries, input.isDerived() ? 0 : number), input.isDerived())));
         }
         return all;
     }

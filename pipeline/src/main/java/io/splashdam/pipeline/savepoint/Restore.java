@@ -12,14 +12,13 @@ import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.UnknownApplication;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
-import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.reset.TopicOwners;
-import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.pipeline.task.Withdrawal.Return;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient.Commit;
@@ -368,8 +367,8 @@ final class Restore {
 
     /** An output that has been created again, as by a recalculation, lacks the results from before the savepoint. */
     private void restoreProvenance() {
-        var records = new PipelineRecords(cluster.logClient(), request.pipelineId());
-        records.write(new Changes().putAll(Provenance.TYPE, manifest.provenance()));
+        Snapshot records = new PipelineRecords(cluster.logClient(), request.pipelineId()).read();
+        manifest.provenance().forEach((key, entry) -> records.put(Provenance.TYPE, key, entry));
         var undone = new io.splashdam.pipeline.provenance.Reason(
                 Cause.STALE,
                 "its target still has results that a return to a savepoint has undone, unless they were removed");
@@ -386,6 +385,7 @@ final class Restore {
                 records.update(Provenance.TYPE, writers, (key, entry) -> entry.with(reason));
             }
         }
+        records.write();
     }
 
     /** Withdraws all records since the savepoint. Of the older ones, those are withdrawn that were so at the savepoint. */
@@ -398,7 +398,6 @@ final class Restore {
             ofPartition.add(new Return(isSameTopic ? output.end(number) : 0, undoneEnds.get(number), ends.get(number)));
             returns.add(ofPartition);
         }
-        new PipelineRecords(cluster.logClient(), request.pipelineId())
-                .write(Withdrawal.replacing(cluster.logClient().topicId(topic), returns));
+        request.withdrawal().replace(cluster.logClient().topicId(topic), returns);
     }
 }

@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.pipeline.connector.RetriableFailure;
-import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.records.RestoredTopic;
@@ -42,10 +41,7 @@ public final class SourceOffsets {
     private final PipelineRecords records;
     private final String source;
     private final Map<String, @Nullable String> changed = new LinkedHashMap<>();
-    private @Nullable Target target;
-    private @Nullable Target newTarget;
-    private LoadState load = LoadState.NONE;
-    private Rows recordedRows = Rows.NONE;
+    private Snapshot stored;
 
     /** The greatest logical time of the rows, including those of the open transaction. */
     private long newestRowMs;
@@ -69,9 +65,7 @@ public final class SourceOffsets {
      * @param newestMs their greatest logical time (ADR 179)
      * @param hasLaterRows true if it has copied rows after its first load (ADR 184)
      */
-    private record Rows(long newestMs, boolean hasLaterRows) {
-        static final Rows NONE = new Rows(LoadHeader.NONE, false);
-    }
+    private record Rows(long newestMs, boolean hasLaterRows) {}
 
     /**
      * Holds what a source has committed.
@@ -84,6 +78,7 @@ public final class SourceOffsets {
     SourceOffsets(PipelineRecords records, String source) {
         this.records = records;
         this.source = source;
+        this.stored = records.read(source);
     }
 
     // ---------------------------------------------------------------- called by a start or a recalculation
@@ -111,7 +106,8 @@ public final class SourceOffsets {
             boolean isValid = stored.get(TARGET, source)
                     .map(target -> target.hasRecordsIn(topicId, stored))
                     .orElse(true);
-            boolean hasLaterRows = stored.get(ROWS, source).orElse(Rows.NONE).hasLaterRows();
+            boolean hasLaterRows =
+                    stored.get(ROWS, source).map(Rows::hasLaterRows).orElse(false);
             all.put(
                     source,
                     isValid ? new Committed(offsetsOf(source, stored), hasLaterRows) : new Committed(Map.of(), false));
@@ -131,31 +127,28 @@ public final class SourceOffsets {
      * @param isEmptied false if its topic may keep earlier rows, so that their recorded time stays
      */
     public static void restart(PipelineRecords records, String source, Map<String, String> from, boolean isEmptied) {
-        Snapshot stored = records.read();
-        Changes changes = replaceOffsets(source, from, stored, new Changes());
-        // Without a recorded time, the rows would count from the time of the wall clock.
-        stored.get(ROWS, source)
-                .ifPresent(rows -> changes.put(ROWS, source, new Rows(isEmptied ? 0 : rows.newestMs(), false)));
-        records.write(changes.delete(TARGET, source).delete(LOAD, source));
+        Snapshot stored = replaceOffsets(source, from, records.read());
+        if (isEmptied) {
+            // Without a recorded time, the rows would count from the time of the wall clock.
+            stored.update(ROWS, List.of(source), (any, rows) -> new Rows(0, false));
+        }
+        stored.delete(TARGET, source).delete(LOAD, source).write();
     }
 
     /** Gives a stopped source other offsets, and forgets that it has copied later rows. */
     public static void accept(PipelineRecords records, String source, Map<String, String> accepted) {
-        Snapshot stored = records.read();
-        Changes changes = replaceOffsets(source, accepted, stored, new Changes());
-        stored.get(ROWS, source).ifPresent(rows -> changes.put(ROWS, source, new Rows(rows.newestMs(), false)));
-        records.write(changes);
+        replaceOffsets(source, accepted, records.read()).write();
     }
 
-    /** Moves the progress of a removed source to a new one. */
+    /** Moves the progress of a removed source to a new one. It can be repeated. */
     public static void adopt(PipelineRecords records, String source, String former) {
         Snapshot stored = records.read();
-        Changes changes = new Changes();
-        offsetsOf(former, stored).forEach((partition, at) -> setOffset(source, partition, at, changes));
-        stored.get(TARGET, former).ifPresent(target -> changes.put(TARGET, source, target));
+        offsetsOf(former, stored).forEach((partition, at) -> setOffset(source, partition, at, stored));
+        offsetsOf(former, stored).keySet().forEach(partition -> setOffset(former, partition, null, stored));
+        stored.get(TARGET, former).ifPresent(target -> stored.put(TARGET, source, target));
         stored.get(ROWS, former)
-                .ifPresentOrElse(rows -> changes.put(ROWS, source, rows), () -> changes.delete(ROWS, source));
-        records.write(replaceOffsets(former, Map.of(), stored, changes).delete(TARGET, former));
+                .ifPresentOrElse(rows -> stored.put(ROWS, source, rows), () -> stored.delete(ROWS, source));
+        stored.delete(TARGET, former).write();
     }
 
     /** Records the end of the open loads of all other sources than these. Their readers would otherwise wait forever. */
@@ -170,17 +163,20 @@ public final class SourceOffsets {
         });
     }
 
-    private static Changes replaceOffsets(String source, Map<String, String> next, Snapshot stored, Changes changes) {
-        offsetsOf(source, stored).keySet().forEach(partition -> setOffset(source, partition, null, changes));
-        next.forEach((partition, at) -> setOffset(source, partition, at, changes));
-        return changes;
+    /** Also forgets that the source has copied later rows. */
+    private static Snapshot replaceOffsets(String source, Map<String, String> next, Snapshot stored) {
+        offsetsOf(source, stored)
+                .keySet()
+                .forEach(partition -> setOffset(source, partition, next.get(partition), stored));
+        next.forEach((partition, at) -> setOffset(source, partition, at, stored));
+        return stored.update(ROWS, List.of(source), (any, rows) -> new Rows(rows.newestMs(), false));
     }
 
-    private static void setOffset(String source, String partition, @Nullable String at, Changes changes) {
+    private static void setOffset(String source, String partition, @Nullable String at, Snapshot stored) {
         if (at == null) {
-            changes.delete(OFFSET, source + "/" + partition);
+            stored.delete(OFFSET, source + "/" + partition);
         } else {
-            changes.put(OFFSET, source + "/" + partition, new Offset(at));
+            stored.put(OFFSET, source + "/" + partition, new Offset(at));
         }
     }
 
@@ -192,21 +188,19 @@ public final class SourceOffsets {
             throw new RetriableFailure("another connector has an open transaction in " + records.topic(), null);
         }
         changed.clear();
-        Snapshot stored = records.read();
-        Map<String, String> offsets = offsetsOf(source, stored);
-        target = stored.get(TARGET, source).orElse(null);
-        load = stored.get(LOAD, source).orElse(LoadState.NONE);
-        recordedRows = stored.get(ROWS, source).orElse(Rows.NONE);
-        hasLaterRows = recordedRows.hasLaterRows();
+        stored = records.read(source);
+        Optional<Rows> rows = stored.get(ROWS, source);
+        hasLaterRows = rows.map(Rows::hasLaterRows).orElse(false);
         // Rows without a recorded time count from the time at which they were read, at the latest.
-        newestRowMs = recordedRows.equals(Rows.NONE) && hasPosition(offsets) ? nowMs : recordedRows.newestMs();
+        newestRowMs = rows.map(Rows::newestMs).orElse(hasPosition() ? nowMs : LoadHeader.NONE);
         hasRows = false;
-        return offsets;
+        return offsetsOf(source, stored);
     }
 
-    /** Returns true if the source had committed anything at the last {@link #read}, which has returned these offsets. */
-    boolean hasPosition(Map<String, String> committed) {
-        return target != null || !committed.isEmpty();
+    /** Returns true if the source has committed anything. Must be called between {@link #read} and {@link #validFor}. */
+    boolean hasPosition() {
+        return stored.get(TARGET, source).isPresent()
+                || !offsetsOf(source, stored).isEmpty();
     }
 
     /**
@@ -216,11 +210,13 @@ public final class SourceOffsets {
      * @param topicId is empty if the brokers do not report it
      */
     Map<String, String> validFor(String topic, String topicId, Map<String, String> committed) throws RetriableFailure {
+        Target target = stored.get(TARGET, source).orElse(null);
         if (target != null && topicId.isEmpty()) {
             throw new RetriableFailure("the brokers do not report the id of topic " + topic, null);
         }
-        Target present = new Target(topicId);
-        newTarget = topicId.isEmpty() || present.equals(target) ? null : present;
+        if (!topicId.isEmpty()) {
+            stored.put(TARGET, source, new Target(topicId));
+        }
         if (target == null || target.hasRecordsIn(topicId, records.read())) {
             return committed;
         }
@@ -230,6 +226,7 @@ public final class SourceOffsets {
                 source,
                 topic);
         committed.keySet().forEach(partition -> put(partition, null));
+        replaceOffsets(source, Map.of(), stored);
         hasLaterRows = false;
         newestRowMs = 0;
         return Map.of();
@@ -242,9 +239,9 @@ public final class SourceOffsets {
         hasRows = true;
     }
 
-    /** Returns the state that the latest load of this source had at the last {@link #read}. */
+    /** Returns the state that the latest load of this source has. */
     LoadState load() {
-        return load;
+        return stored.get(LOAD, source).orElse(LoadState.NONE);
     }
 
     void put(String partition, @Nullable String offset) {
@@ -268,21 +265,14 @@ public final class SourceOffsets {
 
     /** @param state of the load to which the transaction belongs, or null */
     void write(OutputTransaction transaction, @Nullable LoadState state) {
-        Changes changes = new Changes();
-        changed.forEach((partition, at) -> setOffset(source, partition, at, changes));
+        changed.forEach((partition, at) -> setOffset(source, partition, at, stored));
         changed.clear();
-        if (newTarget != null) {
-            changes.put(TARGET, source, newTarget);
-            newTarget = null;
-        }
-        Rows rows = new Rows(hasRows ? newestRowMs : recordedRows.newestMs(), hasLaterRows);
-        if (!rows.equals(recordedRows)) {
-            changes.put(ROWS, source, rows);
-            recordedRows = rows;
+        if (hasRows) {
+            stored.put(ROWS, source, new Rows(newestRowMs, hasLaterRows));
         }
         if (state != null) {
-            changes.put(LOAD, source, state);
+            stored.put(LOAD, source, state);
         }
-        records.write(changes, transaction);
+        stored.write(transaction);
     }
 }

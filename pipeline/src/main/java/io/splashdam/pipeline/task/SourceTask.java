@@ -144,7 +144,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         opened.open();
         // Read the offsets after the transaction is open: from then on, no other instance can change them.
         Map<String, String> committed = offsets.read(this::shouldRun, clock.millis());
-        if (reception == null && !offsets.hasPosition(committed) && logClient.hasRecords(topic)) {
+        if (reception == null && !offsets.hasPosition() && logClient.hasRecords(topic)) {
             log.warn(
                     "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
                             + " or its pipeline was renamed, the topic gets its records twice; in that case use"

@@ -3,9 +3,9 @@ package io.splashdam.pipeline.task;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.pipeline.records.Changes;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
+import io.splashdam.pipeline.records.Snapshot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the records that returns to savepoints have withdrawn, and the tombstones of these returns (ADR 187). Immutable.
+ * Identifies the records that returns to savepoints have withdrawn, and the tombstones of these returns (ADR 187). Used by one thread at a time.
  */
 public final class Withdrawal {
     private static final String HEADER = "splashdam.withdrawn";
@@ -25,6 +25,7 @@ public final class Withdrawal {
     /** Named {@code TOPIC_ID/PARTITION}. */
     private static final RecordType<Returns> TYPE = RecordType.of("returns", Returns.class);
 
+    private final Snapshot stored;
     private final Map<String, Returns> entries;
 
     /**
@@ -41,16 +42,16 @@ public final class Withdrawal {
 
     /** Reads the returns of a pipeline from the log. */
     public Withdrawal(PipelineRecords records) {
-        this.entries = records.read().all(TYPE);
+        this.stored = records.read();
+        this.entries = stored.all(TYPE);
     }
 
-    /** Returns the changes that replace the returns of each partition of a topic. */
-    public static Changes replacing(String topicId, List<List<Return>> returns) {
-        Changes changes = new Changes();
+    /** Replaces the returns of each partition of a topic in the log. This object keeps the earlier ones. */
+    public void replace(String topicId, List<List<Return>> returns) {
         for (int partition = 0; partition < returns.size(); partition++) {
-            changes.put(TYPE, name(topicId, partition), new Returns(returns.get(partition)));
+            stored.put(TYPE, name(topicId, partition), new Returns(returns.get(partition)));
         }
-        return changes;
+        stored.write();
     }
 
     /** Returns the returns that are in effect for each partition of a topic, with the oldest one first. */

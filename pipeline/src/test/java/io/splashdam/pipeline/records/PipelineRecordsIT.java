@@ -42,10 +42,11 @@ class PipelineRecordsIT {
 
     @Test
     void keysNameTheirTypes() {
-        records.write(new Changes()
+        records.read()
                 .put(NOTE, "a", new Note("first"))
                 .put(NOTE, "b", new Note("second"))
-                .put(RecordType.of("notes", Note.class), "a", new Note("other")));
+                .put(RecordType.of("notes", Note.class), "a", new Note("other"))
+                .write();
         records.delete(NOTE, "b");
 
         assertThat(records.read().all(NOTE)).isEqualTo(Map.of("a", new Note("first")));
@@ -54,11 +55,21 @@ class PipelineRecordsIT {
     }
 
     @Test
+    void changeWithoutEffectIsNotWritten() {
+        records.put(NOTE, "a", new Note("first"));
+        long version = records.version(NOTE);
+
+        records.read().put(NOTE, "a", new Note("first")).delete(NOTE, "b").write();
+
+        assertThat(records.version(NOTE)).isEqualTo(version);
+    }
+
+    @Test
     void transactionsOfSourcesNeitherHideOtherRecordsNorChangeTheirVersion() {
         records.create();
         try (OutputTransaction source = log.transaction("shop", "source-in", ProcessingGuarantee.EXACTLY_ONCE)) {
             source.open();
-            records.write(new Changes().put(POSITION, "in", new Note("7")), source);
+            records.read().put(POSITION, "in", new Note("7")).write(source);
             await().until(() -> Broker.of(broker).client().highWatermark(records.topic(), POSITION.partition()) > 0);
 
             records.put(NOTE, "skip", new Note("allowed"));
