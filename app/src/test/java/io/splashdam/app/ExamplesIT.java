@@ -74,6 +74,24 @@ class ExamplesIT {
     }
 
     @Test
+    void commandsGetTheirArgumentsAndFailWithOtherOutput() throws Exception {
+        assertThat(runPage("""
+                ```java
+                public class Echo {
+                    public static void main(String[] args) { System.out.println(args[0]); }
+                }
+                ```
+                <!-- example: commands -->
+                ```console
+                $ java Echo.java --here
+                --here
+                $ java Echo.java there
+                elsewhere
+                ```
+                """)).contains("--here\n$ java Echo.java there\nthere\nFAILED", "failed=1");
+    }
+
+    @Test
     void blockThatWouldNotBeCheckedIsRefused() throws Exception {
         assertThat(runPage("```java\n```\n```recods\n```\n")).contains("show its output or records");
         assertThat(runPage("```jav\n```\n```output\n```\n")).contains("follows no block of Java");

@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -44,8 +45,17 @@ class KotlinIT {
     }
 
     @Test
-    void theRecipePrintsWhatThePageShows() throws Exception {
-        assertThat(java(classPath(WITH_MODULE), List.of("RecipeKt"))).endsWith(block("text"));
+    void theRecipeWritesWhatThePageShows() throws Exception {
+        assertThat(java(classPath(WITH_MODULE), List.of("RecipeKt"))).contains("source.games: 4 read");
+        try (var database = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("scores.db"));
+                var sql = database.createStatement();
+                var rows = sql.executeQuery("SELECT player || '|' || scores FROM best ORDER BY player")) {
+            StringBuilder text = new StringBuilder();
+            while (rows.next()) {
+                text.append(rows.getString(1)).append('\n');
+            }
+            assertThat(text.toString()).isEqualTo(block("text"));
+        }
     }
 
     @Test

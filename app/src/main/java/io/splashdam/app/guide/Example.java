@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * @param mark the text of the comment before the block, or an empty string
  * @param shared the code that precedes a fragment
  * @param files the contents of the input files by name
- * @param shown the following blocks {@code output} and {@code records} by language
+ * @param shown the following blocks {@code output}, {@code records} and {@code console} by language
  */
 record Example(
         Path page,

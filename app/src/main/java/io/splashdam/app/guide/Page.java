@@ -1,6 +1,7 @@
 package io.splashdam.app.guide;
 
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ final class Page {
             "(?ms)^#+ (?<heading>[^\n]*)|^<!-- example: shared\n(?<hidden>.*?)^-->"
                     + "|^(?: *<!-- example: (?<mark>[^\n]*) -->\n+)?(?<indent> *)```(?<language>\\w*)[^\n]*\n(?<text>.*?)^ *```");
     private static final Pattern ANY_JAVA_FENCE = Pattern.compile("(?i)(```|~~~) *java\\b");
+    private static final String COMMANDS = "<!-- example: commands -->";
+    private static final Pattern PORT = Pattern.compile("\\b(8080|9092)\\b");
 
     private final List<Example> examples = new ArrayList<>();
     private final Map<String, String> files = new HashMap<>();
@@ -33,6 +36,9 @@ final class Page {
 
     static List<Example> examples(Path path) throws IOException {
         String text = Files.readString(path).replace("\r", "");
+        if (text.contains(COMMANDS)) {
+            text = withFreePorts(text);
+        }
         Page page = new Page(path);
         for (Matcher part = PART.matcher(text); part.find(); ) {
             page.add(part, 1 + (int) text.substring(0, part.start()).lines().count());
@@ -46,6 +52,15 @@ final class Page {
                     example + ": show its output or records, or else mark it as silent, compile, shared or from PATH");
         }
         return page.examples;
+    }
+
+    /** Replaces the ports on which the services of pages listen. */
+    private static String withFreePorts(String text) throws IOException {
+        try (var http = new ServerSocket(0);
+                var kafka = new ServerSocket(0)) {
+            return PORT.matcher(text)
+                    .replaceAll(port -> String.valueOf((port.group().equals("8080") ? http : kafka).getLocalPort()));
+        }
     }
 
     private void add(Matcher part, int line) {
@@ -72,7 +87,7 @@ final class Page {
             shared = isShared ? text : shared;
         } else if (mark.startsWith("file ")) {
             files.put(mark.substring("file ".length()), text);
-        } else if (language.matches("output|records")) {
+        } else if (language.matches("output|records") || (language.equals("console") && mark.equals("commands"))) {
             require(
                     current != null && current.shown().put(language, text) == null,
                     path + ":" + line + ": this block follows no block of Java");

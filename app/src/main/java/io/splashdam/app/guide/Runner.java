@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
 /** The process that {@link Examples} starts. It empties its working directory after each example. */
@@ -34,8 +36,10 @@ final class Runner {
                     .filter(each -> parts.length == 1 || each.section().equals(parts[1]))
                     .forEach(examples::add);
         }
-        ClassLoader classes = compile(examples);
-        Thread.currentThread().setContextClassLoader(classes);
+        Path classes = compile(examples);
+        Thread.currentThread()
+                .setContextClassLoader(
+                        new URLClassLoader(new URL[] {classes.toUri().toURL()}));
         int run = 0;
         int failed = 0;
         for (Example example : examples) {
@@ -50,7 +54,7 @@ final class Runner {
         System.exit(failed > 0 || examples.isEmpty() ? 1 : 0);
     }
 
-    private static ClassLoader compile(List<Example> examples) throws IOException {
+    private static Path compile(List<Example> examples) throws IOException {
         Path classes = Files.createTempDirectory("classes");
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-Xlint:deprecation,unchecked", "-Werror"));
         int options = arguments.size();
@@ -65,7 +69,7 @@ final class Runner {
         if (arguments.size() > options && javac.run(REPORT, REPORT, arguments.toArray(String[]::new)) != 0) {
             System.exit(1);
         }
-        return new URLClassLoader(new URL[] {classes.toUri().toURL()});
+        return classes;
     }
 
     private static boolean isExcerpt(Example example) throws IOException {
@@ -88,7 +92,7 @@ final class Runner {
         return false;
     }
 
-    private static boolean passes(Example example, ClassLoader classes) throws IOException {
+    private static boolean passes(Example example, Path classes) throws IOException {
         REPORT.println("== " + example);
         for (var file : example.files().entrySet()) {
             Files.createDirectories(Path.of(file.getKey()).toAbsolutePath().getParent());
@@ -109,8 +113,9 @@ final class Runner {
                 .filter(line -> !line.contains("event=request.slow "))
                 .toList();
         warnings.forEach(REPORT::println);
-        String shown =
-                example.shown().getOrDefault("output", "") + example.shown().getOrDefault("records", "");
+        String shown = Stream.of("output", "records", "console")
+                .map(language -> example.shown().getOrDefault(language, ""))
+                .collect(Collectors.joining());
         if (!unaligned(actual).equals(unaligned(shown))) {
             REPORT.print("FAILED: the page shows\n" + shown);
             return false;
@@ -123,16 +128,21 @@ final class Runner {
     }
 
     /** Returns what the example prints, followed by its records or its failure. */
-    private static String run(Example example, ClassLoader classes) {
+    private static String run(Example example, Path classes) {
         var output = new ByteArrayOutputStream();
         System.setOut(new PrintStream(output, true, UTF_8));
         try {
-            Class<?> program = classes.loadClass(example.packageName() + "." + example.className());
-            if (program.getMethod("main", String[].class).invoke(null, (Object) new String[0])
+            Class<?> program = Thread.currentThread()
+                    .getContextClassLoader()
+                    .loadClass(example.packageName() + "." + example.className());
+            String commands = example.shown().get("console");
+            if (commands != null) {
+                System.out.print(new Session(program, classes).run(commands));
+            } else if (program.getMethod("main", String[].class).invoke(null, (Object) new String[0])
                     instanceof Topology topology) {
                 System.out.print(Records.run(topology, example.shown().getOrDefault("records", "")));
             }
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+        } catch (Exception | LinkageError e) {
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 System.out.println(cause.toString());
             }
