@@ -4,7 +4,6 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.Pipeline;
-import io.splashdam.pipeline.RunOptions;
 import io.splashdam.samples.Sample;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
@@ -55,7 +54,7 @@ public final class Prices implements Sample {
                 .application("latest", topology());
         try (Splashdam splashdam = Splashdam.open(directory.resolve("data"));
                 Pipeline pipeline = prices.build(Embedded.on(splashdam))) {
-            pipeline.run(new RunOptions().closeWindows());
+            pipeline.run();
             ReadOnlyKeyValueStore<String, Price> latest = pipeline.app().store(LATEST);
             latest.forEach((article, price) -> out.println(article + ": " + price.price() + ", says " + price.from()));
         }
