@@ -27,14 +27,8 @@ import io.splashdam.app.records.ProduceCommand;
 import io.splashdam.app.records.RestoreLogCommand;
 import io.splashdam.app.records.StoresCommand;
 import io.splashdam.app.repair.RepairCommand;
-import io.splashdam.app.reset.RescaleCommand;
 import io.splashdam.app.reset.ResetCommand;
-import io.splashdam.app.reset.RollbackCommand;
-import io.splashdam.app.reset.SavepointCommand;
-import io.splashdam.app.run.AcceptCommand;
-import io.splashdam.app.run.PipelineLoadCommand;
-import io.splashdam.app.run.RecalculateCommand;
-import io.splashdam.app.run.RunCommand;
+import io.splashdam.app.run.FileCommands;
 import io.splashdam.app.schemas.SchemasCommand;
 import io.splashdam.app.secure.SecureCommand;
 import io.splashdam.app.secure.UsersCommand;
@@ -44,7 +38,6 @@ import io.splashdam.app.topics.TopicsCommand;
 import io.splashdam.app.trim.DeleteRecordsCommand;
 import io.splashdam.app.verify.VerifyReplicasCommand;
 import io.splashdam.perf.PerfCommand;
-import io.splashdam.pipeline.command.ResumeCommand;
 import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.Terminal;
 import java.util.LinkedHashMap;
@@ -90,14 +83,8 @@ final class CommandTree {
         commands.put("demo", DemoCommand::new);
         commands.put("sample", SampleCommand::new);
         commands.put("broker", BrokerCommand::new);
-        commands.put("run", RunCommand::new);
-        commands.put("resume", terminal -> new ResumeCommand(terminal, null));
-        commands.put("recalculate", RecalculateCommand::new);
-        commands.put("accept", AcceptCommand::new);
+        commands.putAll(FileCommands.byName());
         commands.put("reset", ResetCommand::new);
-        commands.put("savepoint", SavepointCommand::new);
-        commands.put("rollback", RollbackCommand::new);
-        commands.put("rescale", RescaleCommand::new);
         commands.put("dead-letters", DeadLettersCommand::new);
         commands.put("connect", ConnectCommand::new);
         commands.put("connectors", ConnectorsCommand::new);
@@ -131,7 +118,7 @@ final class CommandTree {
         commands.put(
                 "perf",
                 terminal -> PerfCommand.of(terminal, new Installer(terminal.err())::jars)
-                        .addSubcommand(new PipelineLoadCommand(terminal)));
+                        .addSubcommand("pipeline", FileCommands.load(terminal)));
         commands.put("completion", terminal -> new CompletionCommand(terminal, () -> of(terminal, "")));
         return commands;
     }

@@ -9,7 +9,8 @@ import org.slf4j.helpers.NOP_FallbackServiceProvider;
 /** Provides the entry point of all commands. */
 public final class Main {
     /** The commands that run a broker or a topology. */
-    private static final Set<String> LOGGING = Set.of("broker", "connect", "run", "demo", "sample", "perf");
+    private static final Set<String> LOGGING =
+            Set.of("broker", "connect", "run", "serve", "plan", "print", "recalculate", "demo", "sample", "perf");
 
     private Main() {}
 

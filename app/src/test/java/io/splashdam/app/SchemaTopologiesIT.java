@@ -364,7 +364,7 @@ class SchemaTopologiesIT {
     @Test
     void aPlanBeforeTheFirstRunHasARegistry() {
         CommandRun plan = CommandRun.of(
-                "run",
+                "plan",
                 "--app",
                 Totals.class.getName(),
                 "--set",
@@ -373,11 +373,10 @@ class SchemaTopologiesIT {
                 state.toString(),
                 "--embedded",
                 state.resolve("new").toString(),
-                "--schemas",
-                "127.0.0.1:0",
                 "--set",
-                "topic.orders.partitions=1",
-                "--plan");
+                "schemas=127.0.0.1:0",
+                "--set",
+                "topic.orders.partitions=1");
 
         assertThat(plan.out()).as(plan.err()).contains("store totals");
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes what a start of a pipeline would do, as {@code splashdam run --plan} does. Immutable.
+ * Describes what a start of a pipeline would do, as {@code splashdam plan} does. Immutable.
  *
  * @param applications the stages and tasks of each application
  * @param states what happens to each store, and to each repartition topic that exists

@@ -125,7 +125,7 @@ public record PipelineSummary(
     }
 
     /** Returns a line with the recalculated parts and the reasons, or an empty text. */
-    public String recalculated() {
+    private String recalculated() {
         if (recalculation.steps().isEmpty()) {
             return "";
         }

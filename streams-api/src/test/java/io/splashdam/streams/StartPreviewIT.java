@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The preview behind {@code run --plan} explains a start, and refuses what the start refuses. */
+/** The preview behind the command {@code plan} explains a start, and refuses what the start refuses. */
 class StartPreviewIT {
     private final Rig rig;
 

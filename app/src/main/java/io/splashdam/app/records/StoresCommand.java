@@ -200,7 +200,7 @@ public final class StoresCommand implements Callable<Integer> {
         return switch (definition.get(StoreDefinition.CHANGELOG)) {
             case StoreDefinition.NONE ->
                 throw CommandFailure.notFound(
-                        "store '" + name + "' has no changelog", "query the running application, with `run --http`");
+                        "store '" + name + "' has no changelog", "query the running application, with `serve --http`");
             case StoreDefinition.INPUT ->
                 throw CommandFailure.notFound(
                         "store '" + name + "' has its input topic as its changelog",

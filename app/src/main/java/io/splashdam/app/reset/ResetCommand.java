@@ -3,10 +3,20 @@ package io.splashdam.app.reset;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.command.FailureReport;
 import io.splashdam.pipeline.command.Maintenance;
-import io.splashdam.pipeline.command.ResetFlags;
+import io.splashdam.pipeline.reset.ResetOperation;
+import io.splashdam.pipeline.reset.Start;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
+import io.splashdam.shell.TimeText;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,8 +44,39 @@ public final class ResetCommand implements Callable<Integer> {
     @Option(names = "--application-id", required = true, paramLabel = "ID", description = "The id of the application.")
     private String id = "";
 
-    @Mixin
-    private ResetFlags flags = new ResetFlags();
+    @ArgGroup(exclusive = true)
+    private Target target = new Target();
+
+    /** Where the inputs are read from; at most one is allowed. */
+    static final class Target {
+        @Option(names = "--to-earliest", description = "Read the inputs from their beginning (default).")
+        boolean isEarliest;
+
+        @Option(names = "--to-latest", description = "Read only new records. This also applies to tables.")
+        boolean isLatest;
+
+        @Option(
+                names = "--to-datetime",
+                paramLabel = "TIME",
+                description = "Read from this timestamp in the log (UTC), or from a duration ago, such as P2D.")
+        @Nullable
+        String time;
+    }
+
+    @Option(
+            names = "--empty-topic",
+            paramLabel = "NAME",
+            description = "Also empty this topic, such as an output. Repeatable.")
+    private List<String> emptied = new ArrayList<>();
+
+    @Option(
+            names = "--keep-topic",
+            paramLabel = "NAME",
+            description = "Keep this topic, although its name is like that of an internal topic. Repeatable.")
+    private List<String> kept = new ArrayList<>();
+
+    @Option(names = "--execute", description = "Execute the reset. It can be repeated after a failure.")
+    private boolean isExecuted;
 
     @Mixin
     private Maintenance maintenance = new Maintenance();
@@ -47,11 +88,17 @@ public final class ResetCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        Instant time =
+                target.time == null ? null : TimeText.ofOption("--to-datetime", target.time, InstantSource.system());
+        Start start = Start.of(time, target.isLatest);
         try {
-            PipelineOptions.onApplication(terminal, maintenance, id, flags);
+            var operation = new ResetOperation(
+                    Set.of(), start, new TreeSet<>(emptied), new TreeSet<>(kept), !isExecuted, false);
+            maintenance.onApplication(terminal, operation, id);
         } catch (PipelineException e) {
             throw FailureReport.of(e);
         }
+        terminal.err().println(isExecuted ? "the reset is complete" : "nothing was changed; add --execute to reset");
         return ExitCode.OK.number();
     }
 }

@@ -1,11 +1,6 @@
 /**
- * The command {@code splashdam run}, which runs a pipeline, on an embedded broker or on a cluster.
- *
- * <pre>
- *   file, arguments ─► CommandKeys ─► PipelineDefinition (loads the classes) ─► Runner (until SIGTERM or a failure)
- * </pre>
- *
- * <p>A process runs one pipeline. The main thread owns all objects.
+ * Gives the commands of the module {@code pipeline}, such as {@code run} and {@code serve}, the pipeline of a file or of
+ * {@code --app}. The main thread owns all objects.
  */
 @NullMarked
 package io.splashdam.app.run;

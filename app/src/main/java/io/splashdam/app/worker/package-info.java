@@ -1,5 +1,5 @@
 /**
- * Hosts the worker of Kafka Connect for {@code broker}, {@code run} and {@code connect}. The thread "connect-host" makes all
+ * Hosts the worker of Kafka Connect for {@code broker}, {@code connect} and pipelines. The thread "connect-host" makes all
  * calls into the worker's class loader (ADR 96).
  */
 @NullMarked

@@ -226,7 +226,7 @@ class ResetIT {
     void theCommandThatAMessageRecommendsGivesTheResultsOfOneRun(String from, String to) throws Exception {
         run();
         edit(from, to);
-        assertThat(command("run FILE --exit-at-end").err()).contains("`splashdam recalculate FILE`");
+        assertThat(command("run FILE").err()).contains("`splashdam recalculate FILE`");
 
         assertThat(recalculate("")).isEqualTo(ONCE);
     }
@@ -239,7 +239,7 @@ class ResetIT {
                         .exitCode())
                 .isZero();
         Files.writeString(temp.resolve("lines"), "a d\n", StandardOpenOption.APPEND);
-        ok("run FILE --exit-at-end");
+        ok("run FILE");
         sql("INSERT INTO sums VALUES ('old', 7)");
 
         assertThat(CommandRun.of("restore", "--data", temp + "/restored", temp + "/backup")
@@ -247,7 +247,7 @@ class ResetIT {
                 .isZero();
         place = "--embedded " + temp.resolve("restored");
         Files.writeString(temp.resolve("lines"), "a\n", StandardOpenOption.APPEND);
-        ok("run FILE --exit-at-end");
+        ok("run FILE");
 
         assertThat(rows()).isEqualTo(Map.of("a", 5L, "b", 2L, "c", 1L, "d", 1L, "old", 7L));
     }
@@ -306,7 +306,7 @@ class ResetIT {
             List.of("sums", "p-sum-store-definitions").forEach(splashdam.client()::deleteTopic);
         }
 
-        assertThat(command("run FILE --exit-at-end").err()).contains("has not finished", "splashdam reset");
+        assertThat(command("run FILE").err()).contains("has not finished", "splashdam reset");
         ok("reset --application-id p-sum --execute");
         assertThat(run()).isEqualTo(ONCE);
     }
@@ -438,7 +438,7 @@ class ResetIT {
     /** Empties the table, runs the pipeline, and returns what it has written. */
     private Map<String, Long> run(String... options) throws SQLException {
         sql("DELETE FROM sums");
-        ok("run FILE --exit-at-end" + String.join("", options));
+        ok("run FILE" + String.join("", options));
         return rows();
     }
 

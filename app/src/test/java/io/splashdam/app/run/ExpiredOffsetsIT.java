@@ -190,7 +190,7 @@ class ExpiredOffsetsIT {
 
     private Process start(String bootstrap) throws IOException {
         List<String> command = JavaCommand.of(Main.class);
-        command.addAll(List.of("run", file, "--bootstrap", bootstrap));
+        command.addAll(List.of("serve", file, "--bootstrap", bootstrap));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(temp.resolve("log").toFile())
@@ -198,6 +198,6 @@ class ExpiredOffsetsIT {
     }
 
     private CommandRun run(String bootstrap) {
-        return CommandRun.of("run", file, "--bootstrap", bootstrap, "--exit-at-end");
+        return CommandRun.of("run", file, "--bootstrap", bootstrap, "--close-windows");
     }
 }

@@ -49,33 +49,33 @@ class FlightsIT {
     @Test
     void failedConnectorStopsTheCommandWithOneLine() throws Exception {
         copySamples();
-        Process process = start("--set", "sink.table.table=none", "--set", "sink.table.auto.create=false");
+        Process process = start("serve", "--set", "sink.table.table=none", "--set", "sink.table.auto.create=false");
         try {
             assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(output()).isTrue();
         } finally {
             process.destroyForcibly();
         }
         assertThat(output())
-                .contains("splashdam run: table: jdbc:sqlite:data/flights.db: cannot read the table none: ");
+                .contains("splashdam serve: table: jdbc:sqlite:data/flights.db: cannot read the table none: ");
         assertThat(process.exitValue()).as(output()).isEqualTo(1);
     }
 
     private void run(String... rows) throws Exception {
-        Process process = start("--exit-at-end");
+        Process process = start("run");
         try {
             assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(output()).isTrue();
         } finally {
             process.destroyForcibly();
         }
         assertThat(process.exitValue()).as(output()).isZero();
-        assertThat(output()).containsPattern("done after \\d+ s: airports .* read .*; table .* written");
+        assertThat(output()).containsPattern("(?s)source.airports: \\d+ read.*sink.table: \\d+ written");
         assertThat(rows(temp.resolve("data/flights.db"))).containsExactly(rows);
     }
 
-    private Process start(String... more) throws IOException {
+    private Process start(String verb, String... more) throws IOException {
         List<String> command = JavaCommand.of(
                 Main.class,
-                "run",
+                verb,
                 "samples/flights/flights.properties",
                 "--embedded",
                 "data",

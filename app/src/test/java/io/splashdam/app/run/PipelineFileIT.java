@@ -32,13 +32,13 @@ class PipelineFileIT {
 
     private CommandRun run(String lines) throws IOException {
         String file = TestPipelines.file(temp, lines.split(" "));
-        return CommandRun.of("run", file, "--embedded", temp.resolve("data").toString(), "--exit-at-end");
+        return CommandRun.of("run", file, "--embedded", temp.resolve("data").toString(), "--close-windows");
     }
 
     private void succeed(String lines) throws IOException {
         CommandRun run = run(lines);
         assertThat(run.exitCode()).as(run.err()).isZero();
-        assertThat(run.out()).startsWith("running application.id=sums data=");
+        assertThat(run.out()).containsPattern("(?m)^source.in: \\d+ read");
     }
 
     private void inspect(Consumer<LogClient> assertions) {
@@ -65,6 +65,24 @@ class PipelineFileIT {
         assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(TestPipelines.sumsOfHours(90));
     }
 
+    @Test
+    void anAppendedRecordOfTheLastWindowIsCountedByTheNextRun() throws IOException {
+        String file = TestPipelines.file(temp, "a>minutes:raw:result");
+        String data = temp.resolve("data").toString();
+        TestPipelines.append(temp, List.of(TestPipelines.json("k", 1_000, 3)));
+        CommandRun first = CommandRun.of("run", file, "--embedded", data);
+        assertThat(first.exitCode()).as(first.err()).isZero();
+        assertThat(first.err()).contains("The last windows stay open");
+
+        TestPipelines.append(temp, List.of(TestPipelines.json("k", 2_000, 4)));
+        CommandRun second = CommandRun.of("run", file, "--embedded", data);
+
+        assertThat(second.exitCode()).as(second.err()).isZero();
+        assertThat(second.out()).contains("app.a: 1 read, 0 written, 0 saved, 0 dropped");
+        succeed("a>minutes:raw:result");
+        assertThat(TestPipelines.results(temp)).containsExactly(TestPipelines.json("k", 0, 7));
+    }
+
     /** Appends one record for each of 50 days, the latest first. */
     private List<String> appendSnapshot() throws IOException {
         List<String> rows = IntStream.range(0, 50)
@@ -81,10 +99,10 @@ class PipelineFileIT {
         String data = temp.resolve("data").toString();
 
         CommandRun run =
-                CommandRun.of("run", file, "--embedded", data, "--exit-at-end", "--set", "late.records.wait.ms=0");
+                CommandRun.of("run", file, "--embedded", data, "--close-windows", "--set", "late.records.wait.ms=0");
 
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.out()).containsPattern("READ +WRITTEN +SAVED +DROPPED\nsums-a +50 +1 +0 +49\n");
+        assertThat(run.out()).contains("app.a: 50 read, 1 written, 0 saved, 49 dropped\n");
         assertThat(run.err())
                 .contains(
                         "49 of 50",
@@ -153,8 +171,8 @@ class PipelineFileIT {
         List<String> rows = appendSnapshot();
         String file = TestPipelines.file(temp, "a>minutes:raw:per.minute", "b>hours:per.minute:result");
 
-        CommandRun run =
-                CommandRun.of("run", file, "--embedded", temp.resolve("data").toString(), "--backfill");
+        CommandRun run = CommandRun.of(
+                "run", file, "--embedded", temp.resolve("data").toString(), "--backfill", "--close-windows");
 
         assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(rows);
@@ -162,7 +180,7 @@ class PipelineFileIT {
 
     private CommandRun plan(String lines, String format) throws IOException {
         String file = TestPipelines.file(temp, lines.split(" "));
-        return CommandRun.of("run", file, "--embedded", temp.resolve("data").toString(), "--plan", "-o", format);
+        return CommandRun.of("plan", file, "--embedded", temp.resolve("data").toString(), "-o", format);
     }
 
     @Test
@@ -193,7 +211,7 @@ class PipelineFileIT {
         String data = temp.resolve("data").toString();
 
         CommandRun plan =
-                CommandRun.of("run", file, "--embedded", data, "--plan", "--set", "num.stream.threads=4", "-o", "json");
+                CommandRun.of("plan", file, "--embedded", data, "--set", "num.stream.threads=4", "-o", "json");
 
         assertThat(plan.out()).contains("\"threads\":4,\"working_threads\":1");
     }
@@ -343,7 +361,7 @@ class PipelineFileIT {
                 "topic.next.partitions=4",
                 "sink.out.directory=${env:SPLASHDAM_NOT_SET}");
 
-        CommandRun run = CommandRun.of("run", file, "--print", format);
+        CommandRun run = CommandRun.of("print", file, format);
 
         assertThat(run.out())
                 .as(run.err())

@@ -160,7 +160,7 @@ class RunIT {
     private Process start(Path classes, String... words) throws Exception {
         List<String> command = JavaCommand.of(
                 Main.class,
-                "run",
+                "serve",
                 "--app",
                 "org.example.Visits",
                 "--classpath",

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.app.CommandRun;
+import io.splashdam.pipeline.command.RunCommand;
+import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.PipelineSettings;
-import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,20 +73,46 @@ class RunOptionsTest {
     }
 
     @Test
+    void theLogIsByDefaultInADirectoryWithTheIdOfThePipeline(@TempDir Path temp) throws IOException {
+        String file =
+                Files.writeString(temp.resolve("pages.properties"), "app=A").toString();
+
+        assertThat(parse(file).embedded()).isEqualTo(Path.of("pages-data"));
+        assertThat(parse("--app", "org.example.Pages", "--classpath", "j").embedded())
+                .isEqualTo(Path.of("Pages-data"));
+    }
+
+    @Test
     void aFileThatIsNotThereIsOneLine() {
-        assertThatThrownBy(() -> parse("none.properties"))
-                .isInstanceOf(CommandFailure.class)
-                .hasMessage("there is no file none.properties")
-                .matches(e -> ((CommandFailure) e).exitCode() == ExitCode.NOT_FOUND);
+        CommandRun run = CommandRun.of("run", "none.properties");
+
+        assertThat(run.err()).isEqualTo("splashdam run: there is no file none.properties\n");
+        assertThat(run.exitCode()).isEqualTo(ExitCode.NOT_FOUND.number());
+    }
+
+    @Test
+    void theFormatOfAPictureNeedsNoFileBeforeIt() {
+        String app = TestPipelines.Steps.class.getName();
+
+        CommandRun print = CommandRun.of(
+                "print",
+                "svg",
+                "--app",
+                app,
+                "--classpath",
+                "target",
+                "--set=application.id=a",
+                "--set=custom.steps=copy:a:b");
+
+        assertThat(print.out()).as(print.err()).contains("<svg");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "--app A --embedded d | --app CLASS and --classpath JAR are needed",
-                "--app A --classpath j | exactly one of --embedded DIR and --bootstrap HOST:PORT is needed",
-                "--app A --classpath j --embedded d --bootstrap h:1 | exactly one of --embedded DIR and --bootstrap",
+                "--app A --embedded d | FILE, or --app CLASS and --classpath JAR are needed",
+                "--app A --classpath j --embedded d --bootstrap h:1 | --embedded and --bootstrap exclude each other",
                 "--app A --classpath j --bootstrap h:1 --listen 0 | --listen requires --embedded",
                 "--app A --classpath j --embedded d --set x | --set x: expected key=value",
                 "--app A --classpath j --embedded d --sett=x=y | Unknown option: '--sett=x=y', did you mean --set?",
@@ -116,9 +145,22 @@ class RunOptionsTest {
         assertThat(run.exitCode()).isEqualTo(exitCode);
     }
 
+    /** Returns the settings with which the command would load the pipeline. */
     private static PipelineSettings parse(String... arguments) {
-        RunCommand command = new RunCommand(Terminal.system());
+        var parsed = new AtomicReference<PipelineSettings>();
+        var command = new RunCommand(Terminal.system(), new FileOrigin() {
+            @Override
+            public PipelineDefinition define(Map<String, String> keys, PipelineSettings settings) {
+                parsed.set(settings);
+                throw new CancellationException();
+            }
+        });
         new CommandLine(command).parseArgs(arguments);
-        return command.settings();
+        try {
+            command.run();
+        } catch (CancellationException e) {
+            // The test needs no pipeline.
+        }
+        return parsed.get();
     }
 }

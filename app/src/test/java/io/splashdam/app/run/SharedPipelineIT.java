@@ -66,9 +66,9 @@ class SharedPipelineIT {
         List<Process> processes = new ArrayList<>();
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), BROKER)) {
             String bootstrap = splashdam.listen(0);
-            processes.add(start(file, bootstrap, "one"));
+            processes.add(start("serve", file, bootstrap, "one"));
             awaitResults(10);
-            processes.add(start(file, bootstrap, "two"));
+            processes.add(start("serve", file, bootstrap, "two"));
             await().atMost(TIMEOUT).until(() -> output("two").contains("running application.id=sums"));
             TestPipelines.appendMinutes(temp, 70, 130);
             awaitResults(20);
@@ -80,8 +80,8 @@ class SharedPipelineIT {
             assertSucceeds(processes.get(1), "two");
 
             TestPipelines.appendMinutes(temp, 190, 3000);
-            processes.add(start(file, bootstrap, "one", "--exit-at-end"));
-            processes.add(start(file, bootstrap, "two", "--exit-at-end"));
+            processes.add(start("run", file, bootstrap, "one", "--close-windows"));
+            processes.add(start("run", file, bootstrap, "two", "--close-windows"));
             assertSucceeds(processes.get(2), "one");
             assertSucceeds(processes.get(3), "two");
         } finally {
@@ -90,9 +90,9 @@ class SharedPipelineIT {
         assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(TestPipelines.sumsOfHours(3000));
     }
 
-    private Process start(String file, String bootstrap, String name, String... more) throws IOException {
+    private Process start(String verb, String file, String bootstrap, String name, String... more) throws IOException {
         List<String> command = JavaCommand.of(
-                Main.class, "run", file, "--bootstrap", bootstrap, "--set", "state.dir=" + temp.resolve(name));
+                Main.class, verb, file, "--bootstrap", bootstrap, "--set", "state.dir=" + temp.resolve(name));
         command.addAll(List.of(more));
         return new ProcessBuilder(command)
                 .redirectErrorStream(true)

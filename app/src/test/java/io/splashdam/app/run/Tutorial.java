@@ -92,7 +92,7 @@ public final class Tutorial {
      */
     public void undoAWrongFormulaAndRescale(String place, ThrowingConsumer<Long> deleteReports) throws Exception {
         String pipeline = " quakes.properties " + place;
-        String run = "run" + pipeline + " --exit-at-end --keep-windows";
+        String run = "run" + pipeline;
         Path file = project.resolve("src/main/java/org/example/quakes/Sums.java");
         String right = Files.readString(file);
         writeReportsUpTo(700);

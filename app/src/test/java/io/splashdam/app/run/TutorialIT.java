@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Follows docs/start/tutorial.md with real processes. {@code StarterProjectIT} runs the tests of the same project. */
 class TutorialIT {
     private static final String RUN = "run quakes.properties --embedded data";
-    private static final String TO_THE_END = RUN + " --exit-at-end --keep-windows";
+    private static final String SERVE = "serve quakes.properties --embedded data";
 
     @TempDir
     Path project;
@@ -53,7 +53,7 @@ class TutorialIT {
         assertThat(Tutorial.warnings(tutorial.output())).isEmpty();
         tutorial.writeReportsUpTo(1_400);
         Files.writeString(project.resolve("input/reports.csv"), "x1,yesterday,2.0,ak,earthquake\n", APPEND);
-        assertThat(Tutorial.warnings(tutorial.run(TO_THE_END, 0)))
+        assertThat(Tutorial.warnings(tutorial.run(RUN, 0)))
                 .filteredOn(line -> line.contains("dead letter"))
                 .hasSize(1);
         tutorial.expectSums(Duration.ofHours(24));
@@ -61,7 +61,7 @@ class TutorialIT {
         tutorial.applyDiff(0);
         tutorial.writeReportsUpTo(Tutorial.LINES);
         String fix = find("(app\\.sums\\.state\\.changes\\.allow=\\w+)", tutorial.run(RUN, 5));
-        String changed = tutorial.run(TO_THE_END + " --set " + fix, 0);
+        String changed = tutorial.run(RUN + " --set " + fix, 0);
         assertThat(Tutorial.warnings(changed)).isEmpty();
         assertThat(changed).contains("app.sums: its code or settings have changed, and apply from this run on");
         tutorial.expectSums(Duration.ofHours(24));
@@ -94,13 +94,13 @@ class TutorialIT {
         Files.writeString(project.resolve("quakes.properties"), "broker.num.partitions=" + partitions + "\n", APPEND);
         tutorial.writeReportsUpTo(Tutorial.LINES);
 
-        tutorial.run(TO_THE_END, 0);
+        tutorial.run(RUN, 0);
 
         tutorial.expectSums(Duration.ofHours(24));
     }
 
     private void killWhileReportsArrive(Tutorial tutorial) throws Exception {
-        Process process = tutorial.start(RUN + " --listen 9092 --http 7070");
+        Process process = tutorial.start(SERVE + " --listen 9092 --http 7070");
         try {
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(tutorial.output()).containsPattern("(?m)^running .* ms="));

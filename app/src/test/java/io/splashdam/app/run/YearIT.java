@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class YearIT {
     private static final Duration MONTH = Duration.ofDays(30);
-    private static final String RUN = "run quakes.properties --exit-at-end --keep-windows --set state.dir=state ";
+    private static final String RUN = "run quakes.properties --console 127.0.0.1:0 --set state.dir=state ";
 
     /** The pipeline runs with the real clock, so the week after which a segment is rolled is scaled down. */
     private static final String ROLL_MS = "2000";

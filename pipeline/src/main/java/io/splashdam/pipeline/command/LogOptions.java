@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.command;
 
 import io.splashdam.pipeline.definition.PipelineFile;
+import io.splashdam.pipeline.definition.PipelineSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Defines the options that select the log of a pipeline and override its keys. */
-public final class LogOptions {
+final class LogOptions {
     @Option(
             names = "--embedded",
             paramLabel = "DIR",
-            description = "Start a broker in this process, with its data in DIR.")
+            description = "Start a broker in this process, with its data in DIR (default for a pipeline: ./ID-data).")
     private @Nullable String embedded;
 
     @Option(
@@ -46,7 +47,7 @@ public final class LogOptions {
      * @param declared the keys of the file or the builder
      * @param ofOtherOptions the keys that the other options of the command stand for
      */
-    public Map<String, String> keys(Map<String, String> declared, Map<String, String> ofOtherOptions) {
+    Map<String, String> keys(Map<String, String> declared, Map<String, String> ofOtherOptions) {
         Map<String, String> options = new HashMap<>(ofOtherOptions);
         // A null value adds no entry.
         options.computeIfAbsent("embedded", key -> embedded);
@@ -54,19 +55,61 @@ public final class LogOptions {
         return PipelineFile.keys(clientFile, declared, settings, options);
     }
 
-    public @Nullable String embedded() {
+    /** Returns the same keys as {@link #keys}, and an embedded broker if they name no log. */
+    Map<String, String> keysWithLog(Map<String, String> declared, Map<String, String> ofOtherOptions) {
+        Map<String, String> all = keys(declared, ofOtherOptions);
+        if (!all.containsKey("bootstrap")) {
+            // Two pipelines in one working directory must not share their topics by accident.
+            all.putIfAbsent("embedded", all.get("application.id") + "-data");
+        } else if (!ofOtherOptions.containsKey("listen")) {
+            // The pipeline has declared this port for its embedded broker.
+            all.remove("listen");
+        }
+        return all;
+    }
+
+    /** Adds the default of {@code state.dir} to the keys, and returns their settings or throws a {@code PipelineException}. */
+    static PipelineSettings settings(Map<String, String> keys, boolean needsLog) {
+        String embedded = keys.get("embedded");
+        keys.putIfAbsent("state.dir", stateDirectory(embedded).toString());
+        PipelineSettings settings = PipelineSettings.of(keys, needsLog);
+        if (!needsLog) {
+            return settings;
+        }
+        if (embedded == null && keys.containsKey("schemas")) {
+            throw PipelineSettings.usage(
+                    "--schemas requires --embedded; for the registry of a cluster, set schema.registry.url");
+        }
+        if (embedded != null && settings.bootstrap() != null) {
+            throw PipelineSettings.usage("--embedded and --bootstrap exclude each other");
+        }
+        if (embedded == null && settings.listen() != null) {
+            throw PipelineSettings.usage("--listen requires --embedded");
+        }
+        return settings;
+    }
+
+    /** Returns the default of {@code state.dir} for the value of {@code --embedded}. */
+    static Path stateDirectory(@Nullable String embedded) {
+        return embedded == null ? Path.of("splashdam-streams") : Path.of(embedded, "streams");
+    }
+
+    @Nullable
+    String embedded() {
         return embedded;
     }
 
-    public @Nullable String bootstrap() {
+    @Nullable
+    String bootstrap() {
         return bootstrap;
     }
 
-    public @Nullable Path clientFile() {
+    @Nullable
+    Path clientFile() {
         return clientFile;
     }
 
-    public List<String> settings() {
+    List<String> settings() {
         return settings;
     }
 }

@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +42,12 @@ public final class Maintenance {
     @Mixin
     private TimeoutOption timeout = new TimeoutOption();
 
-    public LogOptions log() {
+    LogOptions log() {
         return logOptions;
     }
 
     /** Runs an operation on a pipeline, and prints its report. */
-    public void onPipeline(
-            Terminal terminal, OperationFlags flags, PipelineDefinition definition, Set<String> applications) {
-        Operation operation = flags.operation(applications);
+    ResetReport onPipeline(Terminal terminal, Operation operation, PipelineDefinition definition) {
         PipelineSettings keys = definition.settings();
         var connect = ConnectOptions.to(String.valueOf(keys.bootstrap()), definition.clientSettings());
         ResetReport report = onLog(keys.embedded(), keys.broker(), connect.withFile(logOptions.clientFile()), log -> {
@@ -58,22 +55,39 @@ public final class Maintenance {
                 return operation.onPipeline(instance, Duration.ofMillis(timeout.ms()), terminal.err()::println);
             }
         });
-        print(terminal, report, !operation.isDryRun(), flags.outcome(report));
+        print(terminal, report, !operation.isDryRun());
+        return report;
     }
 
     /** Runs an operation on an application whose topology is unknown, and prints its report. */
-    public void onApplication(Terminal terminal, OperationFlags flags, String id, Path stateDirectory) {
-        Operation operation = flags.operation(Set.of());
+    public ResetReport onApplication(Terminal terminal, Operation operation, String id) {
         String embedded = logOptions.embedded();
+        String bootstrap = logOptions.bootstrap();
+        if (embedded != null ? bootstrap != null : bootstrap == null && logOptions.clientFile() == null) {
+            throw CommandFailure.usage("exactly one of --embedded DIR and --bootstrap HOST:PORT is needed", "");
+        }
+        Path stateDirectory = stateDirectory();
         var connect = new ConnectOptions().withFile(logOptions.clientFile());
-        Optional.ofNullable(logOptions.bootstrap()).ifPresent(connect::bootstrap);
+        Optional.ofNullable(bootstrap).ifPresent(connect::bootstrap);
         ResetReport report = onLog(
                 embedded == null ? null : Path.of(embedded),
                 Map.of(),
                 connect,
                 log -> operation.onApplication(
                         log, id, stateDirectory, Duration.ofMillis(timeout.ms()), terminal.err()::println));
-        print(terminal, report, !operation.isDryRun(), flags.outcome(report));
+        print(terminal, report, !operation.isDryRun());
+        return report;
+    }
+
+    private Path stateDirectory() {
+        Path directory = LogOptions.stateDirectory(logOptions.embedded());
+        for (String setting : logOptions.settings()) {
+            if (!setting.startsWith("state.dir=")) {
+                throw CommandFailure.usage("--set " + setting + " has no effect without FILE", "only state.dir has");
+            }
+            directory = Path.of(setting.substring("state.dir=".length()));
+        }
+        return directory;
     }
 
     /** Runs an operation on the directory {@code data}, or on the cluster {@code remote} if there is no directory. */
@@ -115,7 +129,7 @@ public final class Maintenance {
         }
     }
 
-    private void print(Terminal terminal, ResetReport report, boolean isExecuted, String outcome) {
+    private void print(Terminal terminal, ResetReport report, boolean isExecuted) {
         if (output.isJson()) {
             terminal.out().println(Json.line(new Printed(isExecuted, report.steps(), report.notes())));
         } else {
@@ -125,7 +139,6 @@ public final class Maintenance {
             report.notes().forEach(note -> terminal.out().println("note: " + note));
         }
         terminal.out().flush();
-        terminal.err().println(outcome);
     }
 
     private record Printed(boolean executed, List<ResetReport.Step> steps, List<String> notes) {}

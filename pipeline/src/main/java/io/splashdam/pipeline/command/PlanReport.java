@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints the result of {@code run --plan}. */
+/** Prints the result of {@code plan}. */
 public record PlanReport(PrintStream out, boolean isJson) {
     private record Tasks(
             String application,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import picocli.CommandLine.Command;
 
 /**
  * Describes a pipeline that a user's program has declared in Java. Immutable.
@@ -16,40 +17,31 @@ import java.util.function.Consumer;
  * @param definer returns the pipeline for all keys, including those of the command line, and for their settings
  * @param addService adds the code that the program runs while it serves
  */
+@Command
 public record Program(
         Class<?> caller,
         Map<String, String> keys,
         BiFunction<Map<String, String>, PipelineSettings, PipelineDefinition> definer,
-        Consumer<PipelineRun> addService) {
+        Consumer<PipelineRun> addService)
+        implements PipelineOrigin {
 
     String name() {
         return caller.getNestHost().getSimpleName();
     }
 
-    /** Returns the program's keys with those of the command line. By default, the broker is embedded. */
-    Map<String, String> keys(LogOptions log, Map<String, String> ofOtherOptions) {
-        Map<String, String> all = log.keys(keys, ofOtherOptions);
-        if (!all.containsKey("bootstrap")) {
-            // Two programs in one working directory must not share their topics by accident.
-            all.putIfAbsent("embedded", all.get("application.id") + "-data");
-        } else if (!ofOtherOptions.containsKey("listen")) {
-            // The program has declared this port for its embedded broker.
-            all.remove("listen");
-        }
-        return all;
+    @Override
+    public PipelineDefinition define(Map<String, String> all, PipelineSettings settings) {
+        return definer.apply(all, settings);
     }
 
-    /** @param needsLog false if the pipeline is only printed */
-    PipelineDefinition define(Map<String, String> all, boolean needsLog) {
-        return definer.apply(all, CommandKeys.settings(all, needsLog));
-    }
-
-    PipelineDefinition define(LogOptions log) {
-        return define(keys(log, Map.of()), true);
+    @Override
+    public void addServiceTo(PipelineRun run) {
+        addService.accept(run);
     }
 
     /** Returns true if a frame belongs to the organization of the caller, such as {@code org.example}. */
-    boolean isOwn(StackTraceElement frame) {
+    @Override
+    public boolean isOwn(StackTraceElement frame) {
         String own = organization(caller.getName());
         String other = organization(frame.getClassName());
         return other.equals(own) || other.startsWith(own + ".");

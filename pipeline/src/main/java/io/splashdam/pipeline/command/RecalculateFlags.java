@@ -7,7 +7,7 @@ import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** Defines the options of a recalculation, for the command {@code recalculate} and for a service. */
-public final class RecalculateFlags {
+final class RecalculateFlags {
     @Option(
             names = "--all",
             description =

@@ -80,7 +80,7 @@ public final class ResumeCommand implements Runnable {
         if (isListing && isSkipping) {
             throw CommandFailure.usage("--list and --skip exclude each other", "");
         }
-        RestApi api = console.connect(pipelineId == null ? "splashdam run" : "serve");
+        RestApi api = console.connect(pipelineId == null ? "splashdam serve FILE" : "serve");
         List<Row> paused = api.get("/api/paused")
                 .path("parts")
                 .valueStream()

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,14 +65,6 @@ final class RunProgress {
         return seconds(nowNs - beginNs) + " s: " + String.join("; ", parts);
     }
 
-    /** Returns a summary of the whole run, or null if there are no connectors. */
-    @Nullable
-    String summary(List<ConnectorStatus> done, long nowNs) {
-        return done.isEmpty()
-                ? null
-                : "done after " + seconds(nowNs - beginNs) + " s: " + text(done, Map.of(), nowNs - beginNs);
-    }
-
     private static Map<String, Long> counts(PipelineSummary done) {
         Map<String, Long> counts = new HashMap<>();
         done.applications().forEach(each -> counts.put("app." + each.name(), each.read()));
@@ -83,10 +74,6 @@ final class RunProgress {
 
     private static long seconds(long ns) {
         return Math.round(ns / 1e9);
-    }
-
-    private static String text(List<ConnectorStatus> done, Map<String, Long> before, long passedNs) {
-        return done.stream().map(each -> text(each, before, passedNs)).collect(Collectors.joining("; "));
     }
 
     private static String text(ConnectorStatus each, Map<String, Long> before, long passedNs) {

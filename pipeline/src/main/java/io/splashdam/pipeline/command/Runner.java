@@ -27,13 +27,13 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigException;
 
 /** Opens the log of a pipeline, and runs the pipeline until it ends, fails, or gets SIGTERM. Owned by the main thread. */
-public final class Runner {
+final class Runner {
     private final PipelineDefinition definition;
 
     private final Consumer<PipelineRun> addService;
 
     /** Specifies when a run ends. */
-    public enum Goal {
+    enum Goal {
         /** It runs until a signal. */
         SERVICE,
         /** It processes all existing data, and closes the last windows. */
@@ -42,7 +42,7 @@ public final class Runner {
         END_KEEPING_WINDOWS
     }
 
-    public Runner(PipelineDefinition definition) {
+    Runner(PipelineDefinition definition) {
         this(definition, run -> {});
     }
 
@@ -52,7 +52,7 @@ public final class Runner {
     }
 
     /** Prints what a start would do. */
-    public void plan(PlanReport report) {
+    void plan(PlanReport report) {
         try (var log = OpenedLog.forPlan(definition.settings());
                 var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
             report.print(run.checks().plan(run.instance()));
@@ -62,7 +62,7 @@ public final class Runner {
     }
 
     /** Keeps the results although a recalculation would change them, and prints what has been accepted. */
-    public void accept(Terminal terminal, boolean isJson) {
+    void accept(Terminal terminal, boolean isJson) {
         try (var log = OpenedLog.of(definition.settings(), true);
                 var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
             List<Difference> accepted = run.checks().accept(run.instance());
@@ -85,12 +85,12 @@ public final class Runner {
      *
      * @throws PipelineException if a part has failed, or the results are incomplete
      */
-    public boolean run(Goal goal, RunReport report) {
+    boolean run(Goal goal, RunReport report) {
         return run(goal, report, any -> {});
     }
 
     /** Discards the results that a replay would change, and then runs like {@link #run(Goal, RunReport)}. */
-    public boolean recalculate(RecalculateFlags flags, Goal goal, RunReport report) {
+    boolean recalculate(RecalculateFlags flags, Goal goal, RunReport report) {
         Choices choices = flags.choices();
         return run(goal, report, run -> {
             if (goal == Goal.SERVICE) {
@@ -198,8 +198,7 @@ public final class Runner {
             // The last commit may have failed.
             run.awaitTermination();
             PipelineSummary summary = run.summary();
-            report.onEnd(new RunReport.Result(
-                    summary, dropped(), progress.summary(summary.connectors(), System.nanoTime())));
+            report.onEnd(summary, dropped());
             if (incomplete != null) {
                 throw incomplete;
             }

@@ -1,15 +1,13 @@
 package io.splashdam.pipeline.command;
 
+import io.splashdam.pipeline.definition.PipelineSettings;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Defines the options that open ports for a running pipeline. */
-public final class ServerOptions {
-    static final Set<String> KEYS = Set.of("listen", "http", "console", "schemas");
-
+final class ServerOptions {
     @Option(
             names = "--listen",
             paramLabel = "PORT",
@@ -26,7 +24,7 @@ public final class ServerOptions {
     @Option(
             names = "--console",
             paramLabel = "HOST:PORT|off",
-            description = "Address of the web console (for a service by default 127.0.0.1:9644, or a free port).")
+            description = "Address of the web console (with `serve` by default 127.0.0.1:9644, or a free port).")
     private @Nullable String console;
 
     @Option(
@@ -36,7 +34,7 @@ public final class ServerOptions {
     private @Nullable String schemas;
 
     /** Returns a new map with the keys that the given options stand for. */
-    public Map<String, String> keys() {
+    Map<String, String> keys() {
         Map<String, String> keys = new HashMap<>();
         // A null value adds no entry.
         keys.computeIfAbsent("listen", key -> listen);
@@ -44,5 +42,12 @@ public final class ServerOptions {
         keys.computeIfAbsent("console", key -> console);
         keys.computeIfAbsent("schemas", key -> schemas);
         return keys;
+    }
+
+    static boolean opensPort(PipelineSettings settings) {
+        return settings.listen() != null
+                || settings.http() != null
+                || !settings.console().equals("off")
+                || settings.broker().containsKey("schemas.listener");
     }
 }

@@ -6,7 +6,6 @@ import io.splashdam.broker.config.SecurityDirectory;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import java.io.UncheckedIOException;
@@ -34,13 +33,9 @@ public final class StoppedBroker implements AutoCloseable {
      */
     public static StoppedBroker open(Path data, Map<String, String> given) {
         if (!Files.exists(data.resolve("splashdam.properties"))) {
-            var hint = new Remedy(
-                    "check the path",
-                    "run this program once, or give the --embedded DIR or --bootstrap HOST:PORT of its earlier runs",
-                    "check the path");
-            // A program has a default directory, so its user may not have given the option.
-            var option = new Remedy("--embedded ", "", "");
-            throw CommandFailure.notFound(option.toString() + data + " is not a data directory", hint.toString());
+            throw CommandFailure.notFound(
+                    data + " is not a data directory",
+                    "give the --embedded DIR or --bootstrap HOST:PORT of the earlier runs");
         }
         if (Files.exists(data.resolve(ControlPlaneFactory.DIRECTORY))) {
             throw CommandFailure.usage(

@@ -1,9 +1,9 @@
 /**
- * Runs a pipeline from a command line: that of a user's program, or that of {@code splashdam}. The main thread owns all objects.
+ * Defines the commands of a pipeline once, for a user's program and for {@code splashdam}. The main thread owns all objects.
  *
  * <pre>
- *   ProgramCommands ─┬─► LogOptions, CommandKeys ─► PipelineDefinition ─┬─► Runner: runs and plans, on an OpenedLog
- *   module app ──────┘                                                  └─► Maintenance: resets, saves and rescales
+ *   Program (a builder) ─┬─► PipelineOrigin ─► a PipelineCommand ─┬─► Runner: runs and plans, on an OpenedLog
+ *   a file (module app) ─┘                                        └─► Maintenance: saves, rolls back and rescales
  * </pre>
  */
 @NullMarked

@@ -41,7 +41,7 @@ public interface SourceOutput {
 
     /**
      * Reports that the records from one offset up to, but not including, another were deleted before they could be read. The
-     * connector continues, but the console shows the loss, and {@code run --exit-at-end} fails.
+     * connector continues, but the console shows the loss, and {@code run} fails.
      */
     default void missed(String sourcePartition, long fromOffset, long toOffset) {}
 

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code --print}. */
+/** Implements the command {@code print}. */
 public final class PipelinePicture {
     public static final List<String> FORMATS = List.of("text", "mermaid", "svg");
 

@@ -103,7 +103,7 @@ class RemediesIT extends SavedStateFixture {
                         "saved",
                         "--embedded",
                         temp.resolve("none").toString()))
-                .contains("run this program once", "--bootstrap");
+                .contains("is not a data directory", "--bootstrap");
     }
 
     private String threads(PipelineBuilder definition) {

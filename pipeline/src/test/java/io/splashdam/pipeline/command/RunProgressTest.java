@@ -69,12 +69,4 @@ class RunProgressTest {
         assertThat(progress.line(totals(2, 0, 0), 1050 * SECOND_NS)).isNull();
         assertThat(progress.line(totals(2, 0, 0), 1060 * SECOND_NS)).isNotNull();
     }
-
-    @Test
-    void theSummaryIsOfTheWholeRun() {
-        assertThat(progress.line(totals(20, 0, 10), 10 * SECOND_NS)).isNotNull();
-        assertThat(progress.summary(done(40, 0, 40), 20 * SECOND_NS))
-                .isEqualTo("done after 20 s: orders 40 read (2/s); table 40 written (2/s)");
-        assertThat(progress.summary(List.of(), SECOND_NS)).isNull();
-    }
 }

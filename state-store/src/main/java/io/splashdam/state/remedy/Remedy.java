@@ -9,22 +9,18 @@ import java.util.stream.Collectors;
  */
 public record Remedy(String tool, String program, String java) {
     /** Names the recalculation of the parts whose results a replay would change. */
-    public static final Remedy RECALCULATE =
-            new Remedy("`splashdam recalculate FILE`", "this program's `recalculate`", "`pipeline.recalculate()`");
+    public static final Remedy RECALCULATE = command("recalculate", "", "`pipeline.recalculate()`");
 
     /** Does the same for an application, which may not be a part of a pipeline. */
     public static final Remedy RECALCULATE_OR_RESET = RECALCULATE.orReset();
 
     /** Names the way to empty state for an application in which nothing may have changed. */
-    public static final Remedy START_AGAIN = new Remedy(
-                    "`splashdam recalculate FILE --all`",
-                    "this program's `recalculate --all`",
-                    "`pipeline.recalculate(new RecalculateOptions().all())`")
+    public static final Remedy START_AGAIN = command(
+                    "recalculate", " --all", "`pipeline.recalculate(new RecalculateOptions().all())`")
             .orReset();
 
     /** Names the command that keeps such results. */
-    public static final Remedy ACCEPT =
-            new Remedy("`splashdam accept FILE`", "this program's `accept`", "`pipeline.accept()`");
+    public static final Remedy ACCEPT = command("accept", "", "`pipeline.accept()`");
 
     /** Names the command that lets a paused part of a service try again. */
     public static final Remedy RESUME =
@@ -35,18 +31,15 @@ public record Remedy(String tool, String program, String java) {
             new Remedy("`splashdam resume --skip`", "this program's `resume --skip`", "`pipeline.skip(part)`");
 
     /** Asks for a run that follows its input. */
-    public static final Remedy SERVE =
-            new Remedy("run without --exit-at-end", "use this program's `serve`", "call serve() instead of run()");
+    public static final Remedy SERVE = flagOrJava("use `serve` instead of `run`", "call serve() instead of run()");
 
     /** Says how a run ends with open windows. */
     public static final Remedy KEEP_WINDOWS =
-            new Remedy("with --keep-windows", "without --close-windows", "without RunOptions.closeWindows()");
+            flagOrJava("without --close-windows", "without RunOptions.closeWindows()");
 
     /** Asks for a run that closes the last windows. */
-    public static final Remedy CLOSE_WINDOWS = new Remedy(
-            "run with --exit-at-end",
-            "run with --close-windows",
-            "call endInput(), or run() with RunOptions.closeWindows()");
+    public static final Remedy CLOSE_WINDOWS =
+            flagOrJava("run with --close-windows", "call endInput(), or run() with RunOptions.closeWindows()");
 
     /** Precedes {@code key=value}. */
     public static final Remedy SET = new Remedy("", "--set ", "");
@@ -58,9 +51,9 @@ public record Remedy(String tool, String program, String java) {
 
     /** Names the command that sends the results which a sink or a share group has skipped. */
     public static Remedy resend(String name) {
-        return new Remedy(
-                "`splashdam recalculate FILE --resend " + name + "`",
-                "this program's `recalculate --resend " + name + "`",
+        return command(
+                "recalculate",
+                " --resend " + name,
                 "`pipeline.recalculate(new RecalculateOptions().resend(" + literal(name) + "))`");
     }
 
@@ -80,21 +73,14 @@ public record Remedy(String tool, String program, String java) {
         String calls = calls("reread", reread) + calls("allow", allowed);
         String call = "`pipeline.recalculate(" + (calls.isEmpty() ? "" : "new RecalculateOptions()" + calls) + ")`";
         return isService
-                ? new Remedy(
-                        "`splashdam run FILE --recalculate" + flags + "`",
-                        "this program's `serve --recalculate" + flags + "`",
-                        call + " before `serve()`")
-                : new Remedy(
-                        "`splashdam recalculate FILE" + flags + "`", "this program's `recalculate" + flags + "`", call);
+                ? command("serve", " --recalculate" + flags, call + " before `serve()`")
+                : command("recalculate", flags, call);
     }
 
     /** Names the recalculation that gives the targets of some sinks to this log. It has no form in Java. */
     public static Remedy takeOver(String sinks) {
-        String flag = "--take-over " + sinks;
-        return new Remedy(
-                "`splashdam recalculate FILE " + flag + "`",
-                "this program's `recalculate " + flag + "`",
-                "the arguments `recalculate " + flag + "` of PipelineBuilder.main");
+        String flag = " --take-over " + sinks;
+        return command("recalculate", flag, "the arguments `recalculate" + flag + "` of PipelineBuilder.main");
     }
 
     private static String listOption(String flag, List<String> values) {
@@ -108,14 +94,13 @@ public record Remedy(String tool, String program, String java) {
     }
 
     public static Remedy rollback(String directory) {
-        Remedy remedy = command("rollback " + directory, "rollback(Path.of(" + literal(directory) + "))");
-        return new Remedy("`splashdam rollback FILE " + directory + " --execute`", remedy.program, remedy.java)
+        return executed("rollback", directory, "rollback(Path.of(" + literal(directory) + "))")
                 .inJavaAlso("`splashdam rollback --application-id ID " + directory + " --execute`");
     }
 
     /** @param tasks a number or a placeholder */
     public static Remedy rescale(Object tasks) {
-        return command("rescale --tasks " + tasks, "rescale(" + tasks + ")")
+        return executed("rescale", "--tasks " + tasks, "rescale(" + tasks + ")")
                 .inJavaAlso("build one of this application, with the key app.NAME.application.id");
     }
 
@@ -163,11 +148,16 @@ public record Remedy(String tool, String program, String java) {
         };
     }
 
-    private static Remedy command(String arguments, String call) {
+    /** @param arguments empty, or words that each follow a space */
+    private static Remedy command(String verb, String arguments, String java) {
         return new Remedy(
-                "`splashdam " + arguments + " --execute`",
-                "this program's `" + arguments + " --execute` (with the same --bootstrap or --embedded, if any)",
-                "`pipeline." + call + "`");
+                "`splashdam " + verb + " FILE" + arguments + "`", "this program's `" + verb + arguments + "`", java);
+    }
+
+    private static Remedy executed(String verb, String arguments, String call) {
+        Remedy remedy = command(verb, " " + arguments + " --execute", "`pipeline." + call + "`");
+        String log = " (with the same --bootstrap or --embedded, if any)";
+        return new Remedy(remedy.tool + log, remedy.program + log, remedy.java);
     }
 
     private static Remedy option(String flag, String method, String value) {

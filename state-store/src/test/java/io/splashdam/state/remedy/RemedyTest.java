@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 class RemedyTest {
     @Test
     void eachAudienceGetsItsForm() {
-        expect(Audience.TOOL, "with --keep-windows");
-        expect(Audience.PROGRAM, "without --close-windows");
-        expect(Audience.JAVA, "without RunOptions.closeWindows()");
+        expect(Audience.TOOL, "`splashdam accept FILE`");
+        expect(Audience.PROGRAM, "this program's `accept`");
+        expect(Audience.JAVA, "`pipeline.accept()`");
     }
 
     @Test
@@ -33,7 +33,7 @@ class RemedyTest {
 
     private static void expect(Audience audience, String text) {
         audience.during(() -> {
-            assertThat(Remedy.KEEP_WINDOWS).hasToString(text);
+            assertThat(Remedy.ACCEPT).hasToString(text);
             return 0;
         });
     }

@@ -14,7 +14,7 @@ public final class ConsoleOptions {
             names = "--console",
             paramLabel = "HOST:PORT",
             description =
-                    "The address or URL of a console, which `broker` and `run` print (default: ${DEFAULT-VALUE}).")
+                    "The address or URL of a console, which `broker` and `serve` print (default: ${DEFAULT-VALUE}).")
     private String address = "127.0.0.1:" + ConsoleConfig.DEFAULT_PORT;
 
     @Option(

@@ -115,7 +115,7 @@ class InstallationIT {
                 .getLocation()
                 .toURI());
         Process application = start(
-                "run",
+                "serve",
                 "--app",
                 LineLengths.class.getName(),
                 "--classpath",

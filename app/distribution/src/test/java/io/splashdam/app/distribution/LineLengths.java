@@ -8,7 +8,7 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
 import org.apache.kafka.common.serialization.Serdes;
 
-/** A user's application, which the installed {@code splashdam run} starts. */
+/** A user's application, which the installed {@code splashdam serve} starts. */
 public final class LineLengths implements Application {
     @Override
     public Topology topology(StreamsConfig config) {

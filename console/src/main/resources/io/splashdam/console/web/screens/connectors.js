@@ -26,7 +26,7 @@ export default function Connectors({ params: { id } }) {
     <div class="work">
       <section><${Loaded} poll=${poll}>${list => html`
         <${Listing} label="connectors" of=${list} columns=${COLUMNS} id=${row => row.id} tone=${toneOf} selected=${id}
-          empty="No connector is running. The sources and sinks of splashdam run appear here."/>`}<//>
+          empty="No connector is running. The sources and sinks of splashdam serve appear here."/>`}<//>
       </section>
       ${id && html`<aside>
         <a class="close" aria-label="Close" href=${hrefWith({ id: null })}>✕</a>

@@ -96,7 +96,7 @@ public final class Pages implements HttpHandler {
         if (isLocalOnly && !HttpGuard.isLocal(request.headers(), request.peer())) {
             return Page.error(
                     Page.FORBIDDEN,
-                    "Without logins, the console shows applications only on its own machine, at localhost. Use run --http or StateServer");
+                    "Without logins, the console shows applications only on its own machine, at localhost. Use serve --http or StateServer");
         }
         Page refusal = refusal(request, owner.readers(), "READ on the application's group");
         return refusal != null ? refusal : owner.page(path.subList(isNamed ? 2 : 0, path.size()), request);

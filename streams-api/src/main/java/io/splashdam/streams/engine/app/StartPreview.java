@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Describes what a start would do, for {@code run --plan}. It changes nothing, so another instance may run. Used by one thread. */
+/** Describes what a start would do, for the command {@code plan}. It changes nothing, so another instance may run. Used by one thread. */
 public final class StartPreview {
     private final InstanceContext context;
     private final Planning.Start start;

@@ -3,7 +3,7 @@
  *
  * <pre>
  *   topology ─► DeclaredState ─┐
- *                              ├─► Comparison ─► StatePlan ─► refusal, warning, or the table of run --plan
+ *                              ├─► Comparison ─► StatePlan ─► refusal, warning, or the table of plan
  *   log ──────► StoredState ───┘   Pairing proposes state.names; OnlyPairing needs no confirmation
  * </pre>
  *

@@ -8,7 +8,7 @@ import org.apache.kafka.common.errors.SerializationException;
 public final class UnreadableRecord extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final Remedy AFTER_A_CORRECTION =
-            new Remedy("", ". If you correct the file of a source instead, use `recalculate`", "");
+            Remedy.flagOrJava(". If you correct the file of a source instead, use `recalculate`", "");
 
     private final Exception failure;
 

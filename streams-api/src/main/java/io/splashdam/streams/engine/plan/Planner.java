@@ -9,7 +9,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * Decides how an application runs (ADR 137). The start, {@code --plan}, the test driver and the simulation all use it.
+ * Decides how an application runs (ADR 137). The start, {@code plan}, the test driver and the simulation all use it.
  * It has no side effects.
  *
  * <pre>

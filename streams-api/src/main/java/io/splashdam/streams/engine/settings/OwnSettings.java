@@ -54,7 +54,7 @@ final class OwnSettings extends SettingTable {
         define("late.records.max.percent", Type.DOUBLE, 1.0, ConfigDef.Range.between(0, 100))
                 .means(
                         "If an operator drops a greater share of its records as [late](../guides/late-records.md), the console shows a finding,"
-                                + " and `run --exit-at-end` fails.");
+                                + " and `run` fails.");
         define("late.records.wait.ms", Type.LONG, InputWait.AUTOMATIC, atLeast(-1))
                 .means(
                         "How long windows [wait for records](../guides/time.md#when-a-window-closes) that are still on their way."

@@ -76,7 +76,7 @@ class PrometheusIT extends ClusterFixture {
         Files.writeString(
                 project.resolve("quakes.properties"), "console=" + pipelineConsole, StandardOpenOption.APPEND);
         processes.add(
-                tutorial.startAny("run quakes.properties --set state.dir=state --bootstrap " + cluster.bootstrap()));
+                tutorial.startAny("serve quakes.properties --set state.dir=state --bootstrap " + cluster.bootstrap()));
 
         awaitSeriesOfTheDashboard();
         awaitSeriesOfTheRules();

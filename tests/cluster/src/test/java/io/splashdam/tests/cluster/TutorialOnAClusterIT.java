@@ -61,10 +61,10 @@ class TutorialOnAClusterIT extends ClusterFixture {
         tutorial = new Tutorial(directory.resolve("quakes"));
         Path file = directory.resolve("quakes/quakes.properties");
         Files.writeString(file, Files.readString(file).replace("partitions=4", "partitions=" + partitions));
-        String run = "run quakes.properties --set state.dir=state --bootstrap " + cluster.bootstrap();
+        String arguments = " quakes.properties --set state.dir=state --bootstrap " + cluster.bootstrap();
 
         for (int round = 0; round < 2; round++) {
-            pipeline = tutorial.startAny(run);
+            pipeline = tutorial.startAny("serve" + arguments);
             feed(partitions);
             cluster.node(1 + random.nextInt(3)).kill().join();
             feed(partitions);
@@ -72,7 +72,7 @@ class TutorialOnAClusterIT extends ClusterFixture {
             cluster.start();
         }
         append(Tutorial.LINES - lines);
-        pipeline = tutorial.startAny(run + " --exit-at-end --keep-windows");
+        pipeline = tutorial.startAny("run" + arguments);
 
         assertThat(pipeline.waitFor(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .as(tutorial.output())

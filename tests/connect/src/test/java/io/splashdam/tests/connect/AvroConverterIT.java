@@ -57,7 +57,7 @@ class AvroConverterIT extends WithPlugins {
                     "sink.out.topics=numbers",
                     "sink.out.directory=out");
 
-            machine.start("run p.properties --embedded data --schemas 127.0.0.1:0 --set sink.out.roll.ms=0");
+            machine.start("serve p.properties --embedded data --schemas 127.0.0.1:0 --set sink.out.roll.ms=0");
 
             eventually(() -> assertThat(machine.directory.resolve("out"))
                     .isDirectoryContaining(file -> file.toString().endsWith(".txt")

@@ -123,7 +123,7 @@ class DebeziumTypesIT {
                         .awaitExit(0);
                 machine.write("copy.properties", pipeline(postgres), String.join("\n", settings));
                 insert(source, 0);
-                String run = "run copy.properties --embedded data --exit-at-end";
+                String run = "run copy.properties --embedded data";
                 String log = machine.start(run).awaitExit(0);
                 insert(source, 1);
                 insert(source, 2);

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Runs plugins from the file of a pipeline. */
 class PipelineIT extends WithPlugins {
     private static final String RUN = "run p.properties --embedded data --console 127.0.0.1:0";
+    private static final String SERVE = "serve p.properties --embedded data --console 127.0.0.1:0";
     private static final String SOURCE =
             keys("source.in.", TestPlugins.SOURCE, TestPlugins.STRINGS, "topic=numbers", "writes=numbers");
     private static final String SINK =
@@ -44,7 +45,7 @@ class PipelineIT extends WithPlugins {
                 class Job {
                     public static void main(String[] args) throws Exception {
                         var splashdam = Splashdam.open(Path.of("data")).closeOnExit();
-                        Pipeline.load(Path.of("p.properties")).build(Embedded.on(splashdam)).run(new RunOptions().closeWindows());
+                        Pipeline.load(Path.of("p.properties")).build(Embedded.on(splashdam)).run();
                         System.exit(7);
                     }
                 }
@@ -61,7 +62,7 @@ class PipelineIT extends WithPlugins {
     @Tag("soak")
     void anAddedSinkSkipsOldRecordsUntilTheyAreResent() throws Exception {
         String source = keys("source.own.", "type=log", "path=input", "topic=numbers");
-        String toTheEnd = "run p.properties --embedded data --console off --exit-at-end";
+        String toTheEnd = "run p.properties --embedded data";
         machine.write("p.properties", source);
         machine.write("input", "a", "b");
         machine.start(toTheEnd).awaitExit(0);
@@ -79,9 +80,9 @@ class PipelineIT extends WithPlugins {
     @Tag("soak")
     void aRecalculationStartsSourceAndSinkAgain() throws Exception {
         Path file = machine.write("p.properties", SOURCE, SINK, "connect.offset.storage.partitions=5");
-        assertThat(command(0, "run " + file + " --print text"))
+        assertThat(command(0, "print " + file))
                 .contains("source.in (Numbers) --> numbers", "numbers --> sink.out (Lines)");
-        var first = machine.start(RUN);
+        var first = machine.start(SERVE);
         String console = first.field("console");
         copy(20);
         eventually(() -> assertThat(http("GET", console + "/api/connectors").body())
@@ -95,7 +96,7 @@ class PipelineIT extends WithPlugins {
                 .awaitExit(0);
 
         assertThat(machine.lines("lines")).isEqualTo(TestPlugins.numbers(20));
-        machine.start(RUN);
+        machine.start(SERVE);
         copy(50);
     }
 
@@ -108,18 +109,17 @@ class PipelineIT extends WithPlugins {
                 SINK,
                 "connect.offset.flush.interval.ms=100");
         machine.write("input", "a", "b");
-        machine.start(RUN + " --exit-at-end").awaitExit(0);
+        machine.start(RUN).awaitExit(0);
         Files.writeString(machine.directory.resolve("input"), "c\n", StandardOpenOption.APPEND);
 
-        var service = machine.start(RUN + " --set sink.out.password=wrong");
+        var service = machine.start(SERVE + " --set sink.out.password=wrong");
         eventually(() -> assertThat(service.output()).contains("Connector p-out has failed"));
         assertThat(command(0, "connectors --list --connect " + service.field("connect")))
                 .contains("FAILED");
         service.stop();
-        assertThat(machine.start(RUN + " --exit-at-end --set sink.out.password=wrong")
-                        .awaitExit(1))
+        assertThat(machine.start(RUN + " --set sink.out.password=wrong").awaitExit(1))
                 .contains("sink.out: Connection for [hidden] refused");
-        machine.start(RUN + " --exit-at-end --set sink.out.file=other").awaitExit(0);
+        machine.start(RUN + " --set sink.out.file=other").awaitExit(0);
 
         assertThat(machine.lines("lines")).containsExactly("a", "b");
         assertThat(machine.lines("other")).containsExactly("c");
@@ -142,7 +142,7 @@ class PipelineIT extends WithPlugins {
                 "connect.offset.flush.interval.ms=100");
         machine.write("input", "a", "b");
         Path lock = machine.write("lines.locked");
-        var run = machine.start(RUN + " --exit-at-end");
+        var run = machine.start(RUN);
         String connectors = "connectors --connect " + run.field("connect");
         eventually(() -> assertThat(command(0, connectors + " --list")).contains("text-0="));
 
@@ -157,13 +157,12 @@ class PipelineIT extends WithPlugins {
     void theEndDoesNotWaitForAPausedSink() throws Exception {
         machine.write("p.properties", keys("source.own.", "type=log", "path=input", "topic=numbers"), SINK);
         machine.write("input");
-        var first = machine.start(RUN);
+        var first = machine.start(SERVE);
         command(0, "connectors --pause p-out --connect " + first.field("connect"));
         first.stop();
         machine.write("input", "a");
 
-        assertThat(machine.start(RUN + " --exit-at-end").awaitExit(1))
-                .contains("sink.out is PAUSED and has records left");
+        assertThat(machine.start(RUN).awaitExit(1)).contains("sink.out is PAUSED and has records left");
     }
 
     @Test
@@ -189,7 +188,7 @@ class PipelineIT extends WithPlugins {
                             "login.callback.handler.class=" + oauth + "CallbackHandler",
                             "oauthbearer.token.endpoint.url=" + token));
 
-            var run = machine.start("run p.properties --bootstrap " + broker.bootstrap());
+            var run = machine.start("serve p.properties --bootstrap " + broker.bootstrap());
 
             run.field("connect");
             copy(20);
@@ -201,7 +200,7 @@ class PipelineIT extends WithPlugins {
     void nothingStartsIfAPluginIsMissing() throws Exception {
         machine.write("p.properties", SOURCE, SINK);
 
-        assertThat(machine.start(RUN + " --set sink.out.connector.class=Nothing")
+        assertThat(machine.start(SERVE + " --set sink.out.connector.class=Nothing")
                         .awaitExit(2))
                 .contains("sink.out: no plugin has connector.class=Nothing")
                 .doesNotContain("numbers", "\tat ");
@@ -209,17 +208,17 @@ class PipelineIT extends WithPlugins {
 
     @ParameterizedTest
     @CsvSource({
-        "--set source.in.end.quiet.ms=0, source.in.end.quiet.ms=0: expected a whole number",
-        "--exit-at-end --set source.in.connector.class=IcebergSink, its offsets do not show when",
-        "--set source.in.writes=, source.in.writes is missing",
-        "--set sink.out.file=${env:NOT_SET}, the environment variable NOT_SET is not set",
-        "--set sink.out.topics=${file:f:k}, sink.out.topics cannot have a placeholder",
-        "--set connect.group.id=g, the pipeline determines this setting"
+        "serve, --set source.in.end.quiet.ms=0, source.in.end.quiet.ms=0: expected a whole number",
+        "run, --set source.in.connector.class=IcebergSink, its offsets do not show when",
+        "serve, --set source.in.writes=, source.in.writes is missing",
+        "serve, --set sink.out.file=${env:NOT_SET}, the environment variable NOT_SET is not set",
+        "serve, --set sink.out.topics=${file:f:k}, sink.out.topics cannot have a placeholder",
+        "serve, --set connect.group.id=g, the pipeline determines this setting"
     })
-    void refuses(String option, String message) throws IOException {
+    void refuses(String verb, String option, String message) throws IOException {
         assertThat(command(
                         2,
-                        "run " + machine.write("p.properties", SOURCE, SINK) + " --console off --embedded "
+                        verb + " " + machine.write("p.properties", SOURCE, SINK) + " --console off --embedded "
                                 + machine.directory.resolve("data") + " " + option))
                 .contains(message);
     }

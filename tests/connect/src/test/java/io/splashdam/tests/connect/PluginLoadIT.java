@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Joins a file of old events with a table that a plugin fills. */
 class PluginLoadIT extends WithPlugins {
-    private static final String RUN = "run p.properties --embedded data --console off";
+    private static final String SERVE = "serve p.properties --embedded data --console off";
     private static final String NUMBERS = TestPlugins.SOURCE + """
 
             topic=db.public.numbers
@@ -47,7 +47,7 @@ class PluginLoadIT extends WithPlugins {
     void eventsWaitForTheRowsOfAPlugin() throws Exception {
         writePipeline(NUMBERS, 19);
 
-        machine.start(RUN + " --exit-at-end").awaitExit(0);
+        machine.start("run p.properties --embedded data").awaitExit(0);
 
         assertThat(machine.lines("lines")).containsExactly("19");
     }
@@ -58,7 +58,7 @@ class PluginLoadIT extends WithPlugins {
         writePipeline(NUMBERS, 19);
         machine.write("count", "1000000000");
 
-        machine.start(RUN);
+        machine.start(SERVE);
 
         eventually(() -> assertThat(machine.lines("lines")).containsExactly("19"));
     }
@@ -84,7 +84,7 @@ class PluginLoadIT extends WithPlugins {
                     """.formatted(postgres.port()), 20_000);
 
             // Only the end of the snapshot can end this wait in time.
-            var first = machine.start(RUN + " --set source.db.end.quiet.ms=3600000");
+            var first = machine.start(SERVE + " --set source.db.end.quiet.ms=3600000");
             eventually(() -> assertThat(machine.lines("lines")).containsExactly("20000"));
             first.stop();
 
@@ -94,7 +94,7 @@ class PluginLoadIT extends WithPlugins {
 
             Tables.execute(database, "INSERT INTO numbers VALUES (20001)");
             Files.writeString(machine.directory.resolve("events.csv"), "20001\n", StandardOpenOption.APPEND);
-            machine.start(RUN);
+            machine.start(SERVE);
             eventually(() -> assertThat(machine.lines("lines")).hasSize(3));
             assertThat(machine.lines("lines")).endsWith("20001");
         }

@@ -104,7 +104,7 @@ class PostgresSampleIT {
                     "SPLASHDAM_CONNECT",
                     address));
             machine.start(List.of("sh", "-ec", blocks.get(1))).awaitExit(0);
-            String run = blocks.get(2)
+            String serve = blocks.get(2)
                     .replace("bin/splashdam ", "")
                     .replace("&", "--listen 0 --schemas 127.0.0.1:0 --set connect=" + address);
             if (usesSinkOfDebezium) {
@@ -112,12 +112,12 @@ class PostgresSampleIT {
                         .awaitExit(0);
                 String sample = Files.readString(SAMPLES.resolve("postgres/orders.properties"));
                 machine.write("orders.properties", sample.replaceAll("(?m)^sink\\..*", ""), SINK_OF_DEBEZIUM);
-                run = run.replace("samples/postgres/", "");
+                serve = serve.replace("samples/postgres/", "");
             }
             assertThat(blocks.get(4)).startsWith("kill -9").endsWith(blocks.get(2));
             try (Connection shop = connect(postgres, "shop");
                     Connection reports = connect(postgres, "reports")) {
-                var pipeline = machine.start(run);
+                var pipeline = machine.start(serve);
                 pipeline.field("connect");
                 try (Statement sql = shop.createStatement()) {
                     assertThatThrownBy(() -> sql.execute("TRUNCATE orders")).hasMessageContaining("use DELETE");
@@ -135,7 +135,7 @@ class PostgresSampleIT {
                                     "sh", "-ec", blocks.get(4).lines().toList().get(1)))
                             .awaitExit(0);
                     change(shop);
-                    pipeline = machine.start(run);
+                    pipeline = machine.start(serve);
                 }
                 changeUntilCopied(shop, reports);
                 awaitEqual(shop, reports);
@@ -155,7 +155,7 @@ class PostgresSampleIT {
                 pipeline.stop();
                 if (isEnded) {
                     change(shop);
-                    machine.start(run + " --exit-at-end --set source.shop.end.quiet.ms=5000")
+                    machine.start(serve.replaceFirst("^serve", "run") + " --set source.shop.end.quiet.ms=5000")
                             .awaitExit(0);
                     assertThat(rows(reports, REPORT)).isEqualTo(rows(shop, JOIN));
                     rereadAsDocumented(machine, shop);

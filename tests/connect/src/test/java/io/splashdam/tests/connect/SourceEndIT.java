@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Ends a pipeline whose source is a plugin. */
 class SourceEndIT extends WithPlugins {
-    private static final String RUN = "run p.properties --embedded data --console off";
-    private static final String TO_THE_END = RUN + " --exit-at-end";
+    private static final String RUN = "run p.properties --embedded data";
+    private static final String TO_THE_END = RUN + " --close-windows";
 
     /** Takes each number for its time, and counts them in windows of ten. */
     public static final class Tens {
@@ -100,7 +100,7 @@ class SourceEndIT extends WithPlugins {
     @Tag("soak")
     void aSourceThatFailsOrIsDownOrPausedLeavesTheWindowsOpen() throws Exception {
         machine.write("count", "15");
-        machine.start(TO_THE_END + " --keep-windows").awaitExit(0);
+        machine.start(RUN).awaitExit(0);
 
         machine.write("count", "unreadable");
         assertThat(machine.start(TO_THE_END).awaitExit(1)).contains("source.in: ", "unreadable");
@@ -109,7 +109,7 @@ class SourceEndIT extends WithPlugins {
         machine.write("down");
         assertThat(machine.start(TO_THE_END).awaitExit(1)).contains("source.in is quiet", "The database is down");
 
-        var live = machine.start(RUN);
+        var live = machine.start("serve p.properties --embedded data --console off");
         command(0, "connectors --pause p-in --connect " + live.field("connect"));
         live.stop();
         assertThat(machine.start(TO_THE_END).awaitExit(1)).contains("source.in is PAUSED");
@@ -122,7 +122,7 @@ class SourceEndIT extends WithPlugins {
     void twoProcessesEndTogether() throws Exception {
         machine.write("count", "1005");
         try (Splashdam broker = Splashdam.inMemory()) {
-            String run = "run p.properties --exit-at-end --bootstrap " + broker.listen(0) + " --set state.dir=";
+            String run = "run p.properties --close-windows --bootstrap " + broker.listen(0) + " --set state.dir=";
             var one = machine.start(run + "one");
             var two = machine.start(run + "two");
 

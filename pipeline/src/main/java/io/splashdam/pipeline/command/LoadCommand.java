@@ -24,19 +24,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Defines the options of a load on a pipeline, and runs it. Owned by the main thread. */
-public final class LoadFlags {
-    /** The summary in the help of both commands. */
-    public static final String SUMMARY = "Find out how much load the pipeline can take, and what limits it.";
-
-    /** The rest of their descriptions. */
-    public static final String DESCRIPTION =
+/** Implements the command {@code perf} of a program, and {@code splashdam perf pipeline}. */
+@Command(
+        description = {
+            "Find out how much load a pipeline can take, and what limits it.",
             "Repeats the samples with advancing event times, and finds the highest rate at which the lag"
-                    + " does not grow. Uses a temporary log, moves no input, and discards the results. Your functions do run.";
-
+                    + " does not grow. Uses a temporary log, moves no input, and discards the results. Your functions do run.",
+            ""
+        })
+public final class LoadCommand extends PipelineCommand {
     private static final int SEARCH_SECONDS = 6;
     private static final int RATE_SECONDS = 30;
     private static final double MAX_RATE = 1e8;
@@ -106,13 +106,18 @@ public final class LoadFlags {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    /** Returns the declared keys of a pipeline with those of the command line. */
-    public Map<String, String> keys(Map<String, String> declared, Map<String, String> ofOtherOptions) {
-        return PipelineFile.keys(null, declared, settings, ofOtherOptions);
+    public LoadCommand(Terminal terminal, PipelineOrigin origin) {
+        super(
+                terminal,
+                origin,
+                "--sample orders=orders.csv",
+                "--sample orders=orders.csv --unique orders=id --report load.html",
+                "--sample orders=orders.csv --rate 5000 --seconds 60 -o json");
     }
 
-    /** Runs the load, and prints its report. */
-    public void run(PipelineDefinition real, Terminal terminal) {
+    @Override
+    void execute() {
+        PipelineDefinition real = define(declared -> PipelineFile.keys(null, declared, settings, Map.of()), false);
         checkFiles();
         try {
             var report = new LoadReport(measure(real, request(), terminal.err()));
