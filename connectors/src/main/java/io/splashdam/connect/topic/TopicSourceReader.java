@@ -69,7 +69,7 @@ final class TopicSourceReader implements Source {
         if (!topicId.isEmpty() && !topicId.equals(copiedId)) {
             changes.put(topic, topicId);
         }
-        this.source = logClient.committedSource(this::onDeleted);
+        this.source = RecordSource.ofCommitted(logClient, this::onDeleted);
         try {
             assign(partitions, isSame ? committed : Map.of());
         } catch (IOException | RuntimeException e) {

@@ -148,7 +148,7 @@ public final class PipelineRecords {
         }
         create();
         // A transaction would fence other instances that start at the same time.
-        try (OutputTransaction writer = logClient.writer(pipelineId, "records")) {
+        try (OutputTransaction writer = OutputTransaction.atLeastOnce(logClient, pipelineId, "records")) {
             write(changes, writer);
             writer.commit();
         }

@@ -19,7 +19,7 @@ final class Appender implements RowReceiver, AutoCloseable {
     Appender(Cluster cluster, String topic) {
         // The limit of the topic still applies.
         cluster.logClient().allowRecordsOf(MAX_REQUEST_BYTES);
-        this.writer = cluster.logClient().writer(topic, "reset");
+        this.writer = OutputTransaction.atLeastOnce(cluster.logClient(), topic, "reset");
         this.output = writer.topic(topic);
     }
 

@@ -251,7 +251,7 @@ public final class SinkTask extends ConnectorTask {
         var offsets = new GroupOffsets(group, topics, logClient, opened, pipelineRecords.topic());
         SinkProgress checked = new SinkProgress(group, offsets, logClient);
         progress = checked;
-        RecordSource source = logClient.committedSource(this::missedUnlessSkipped);
+        RecordSource source = RecordSource.ofCommitted(logClient, this::missedUnlessSkipped);
         recordSource = source;
         if (due != null) {
             beginReplacement(due, source);

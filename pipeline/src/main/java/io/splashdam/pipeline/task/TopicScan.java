@@ -28,7 +28,7 @@ public record TopicScan(LogClient logClient, String topic) {
     public void read(IntToLongFunction from, List<Long> ends, RowReceiver receiver, BooleanSupplier isDone) {
         Set<TopicPartition> open = new HashSet<>();
         Row row = Row.reusable();
-        try (RecordSource source = logClient.committedSource((partition, missedFrom, missedEnd) -> {})) {
+        try (RecordSource source = RecordSource.ofCommitted(logClient, (partition, missedFrom, missedEnd) -> {})) {
             for (int number = 0; number < ends.size(); number++) {
                 TopicPartition partition = new TopicPartition(topic, number);
                 long first = Math.max(from.applyAsLong(number), logClient.beginningOffset(partition));

@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
@@ -87,7 +88,7 @@ public final class ProgressTopic {
             Map<TopicPartition, Commit> commits,
             Function<ProgressTopic, BiFunction<TopicPartition, CommitMetadata, CommitMetadata>> step) {
         Map<TopicPartition, Commit> converted = new HashMap<>(commits);
-        try (var writer = logClient.writer(id, "progress")) {
+        try (var writer = OutputTransaction.atLeastOnce(logClient, id, "progress")) {
             var progress = new ProgressTopic(id, ProcessingGuarantee.EXACTLY_ONCE, logClient, writer);
             commits.forEach((input, commit) -> {
                 CommitMetadata metadata = CommitMetadata.decode(commit.metadata());

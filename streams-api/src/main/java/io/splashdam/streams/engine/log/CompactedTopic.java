@@ -38,7 +38,7 @@ public final class CompactedTopic {
             LogClient logClient, String applicationId, String topic, Map<String, ?> values, long nowMs) {
         logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
         // A transaction would fence other instances that start at the same time. They write the same records.
-        try (OutputTransaction writer = logClient.writer(applicationId, "definitions")) {
+        try (OutputTransaction writer = OutputTransaction.atLeastOnce(logClient, applicationId, "definitions")) {
             // The version must be stored before anything that another version would misread.
             String version = String.valueOf(FormatVersion.APPLICATION.current());
             writer.topic(topic).append(0, row(FormatVersion.KEY, version, nowMs));
@@ -52,7 +52,7 @@ public final class CompactedTopic {
     /** Writes some values to a partition of an existing topic, without a format version. An empty value deletes its key. */
     public static void append(
             LogClient logClient, String topic, int partition, Map<String, String> values, long nowMs) {
-        try (OutputTransaction writer = logClient.writer(topic, "reset")) {
+        try (OutputTransaction writer = OutputTransaction.atLeastOnce(logClient, topic, "reset")) {
             values.forEach((key, value) -> writer.topic(topic).append(partition, row(key, value, nowMs)));
             writer.commit();
         }

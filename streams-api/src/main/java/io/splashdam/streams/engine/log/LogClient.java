@@ -145,17 +145,6 @@ public interface LogClient extends LogConnection {
      */
     RecordSource source(ProcessingGuarantee guarantee);
 
-    /** Returns a new source of committed records. It passes over records that have been deleted, and reports each such move. */
-    default RecordSource committedSource(RecordSource.MoveListener listener) {
-        RecordSource source = source(ProcessingGuarantee.EXACTLY_ONCE);
-        source.setOutOfRangePolicy((partition, position, truncatedAt) -> {
-            long next = OutOfRangePolicy.skippingDeleted(this).continueAt(partition, position, truncatedAt);
-            listener.onMoved(partition, position, next);
-            return next;
-        });
-        return source;
-    }
-
     /** Returns a new source like {@link #source}, for the topics of global stores. */
     default RecordSource globalSource(ProcessingGuarantee guarantee) {
         return source(guarantee);
@@ -178,11 +167,6 @@ public interface LogClient extends LogConnection {
     /** Returns a new transaction whose commits are atomic, and which fences earlier ones with the same names. */
     default OutputTransaction transaction(String applicationId, String taskGroup) {
         return transaction(applicationId, taskGroup, ProcessingGuarantee.EXACTLY_ONCE);
-    }
-
-    /** Returns a new writer whose commits are not atomic. It fences no other writer, and its offsets have no gaps. */
-    default OutputTransaction writer(String applicationId, String taskGroup) {
-        return transaction(applicationId, taskGroup, ProcessingGuarantee.AT_LEAST_ONCE);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.task.Outputs;
 import java.util.Map;
 
@@ -10,6 +11,11 @@ import java.util.Map;
  * <p>After {@link #commit} or {@link #abort} it is empty and can be used for the next commit.
  */
 public interface OutputTransaction extends Outputs, AutoCloseable {
+    /** Returns a new writer whose commits are not atomic. It fences no other writer, and its offsets have no gaps. */
+    static OutputTransaction atLeastOnce(LogClient logClient, String applicationId, String taskGroup) {
+        return logClient.transaction(applicationId, taskGroup, ProcessingGuarantee.AT_LEAST_ONCE);
+    }
+
     /**
      * Fences an earlier run with the same name and waits until its open transaction has ended. Must be called once,
      * before the first use and before offsets and changelog ends are read, because they can still change until then.

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.time.HeldTimes;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,17 @@ public interface RecordSource extends AutoCloseable {
     /** Receives the offsets from which and to which a source moves, because its position is not in the log. */
     interface MoveListener {
         void onMoved(TopicPartition partition, long fromOffset, long toOffset);
+    }
+
+    /** Returns a new source of committed records. It passes over records that have been deleted, and reports each such move. */
+    static RecordSource ofCommitted(LogClient logClient, MoveListener listener) {
+        RecordSource source = logClient.source(ProcessingGuarantee.EXACTLY_ONCE);
+        source.setOutOfRangePolicy((partition, position, truncatedAt) -> {
+            long next = OutOfRangePolicy.skippingDeleted(logClient).continueAt(partition, position, truncatedAt);
+            listener.onMoved(partition, position, next);
+            return next;
+        });
+        return source;
     }
 
     /**
