@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Collects the records of a source in memory, and keeps its offsets as a commit would. It also stands for the topic. */
 public final class CollectingOutput implements SourceOutput, SourceHistory {
@@ -19,10 +20,11 @@ public final class CollectingOutput implements SourceOutput, SourceHistory {
     public final Map<String, String> offsets = new HashMap<>();
 
     @Override
-    public void add(String sourcePartition, SourceRecord record) {
+    public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
         records.add(record);
         values.add(text(record.value()));
         keys.add(text(record.key()));
+        return true;
     }
 
     @Override

@@ -386,6 +386,6 @@ public final class InterceptedFileSystem extends FileSystem {
 
     @Override
     public WatchService newWatchService() {
-        throw notUsed();
+        throw new UnsupportedOperationException("this file system reports no changes");
     }
 }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *     such as {@code max.message.bytes}
  * @param keyClass {@code key.class}: the class of the keys that a sink reads, as for {@code Consumed.of}; null if it is not declared
  * @param valueClass {@code value.class}: the class of the JSON values that a sink reads; null if it is not declared
+ * @param isOnce {@code once}: a source ends when it has read its existing input, also in a service
  */
 public record ConnectSettings(
         long commitIntervalMs,
@@ -41,7 +42,8 @@ public record ConnectSettings(
         int topicPartitions,
         Map<String, String> topicConfig,
         @Nullable Class<?> keyClass,
-        @Nullable Class<?> valueClass) {
+        @Nullable Class<?> valueClass,
+        boolean isOnce) {
     private static final String CONNECT_DEAD_LETTERS = "errors.deadletterqueue.topic.name";
     private static final String TOPIC_CONFIG = "topic.config.";
 
@@ -56,7 +58,8 @@ public record ConnectSettings(
             "errors.retry.delay.max.ms",
             "topic.partitions",
             "key.class",
-            "value.class");
+            "value.class",
+            "once");
 
     /** Validates the settings. */
     public ConnectSettings {
@@ -90,7 +93,7 @@ public record ConnectSettings(
 
     /** Returns the default settings. */
     public static ConnectSettings defaults() {
-        return new ConnectSettings(100, 1 << 20, 100, false, null, 300_000, 10_000, -1, Map.of(), null, null);
+        return new ConnectSettings(100, 1 << 20, 100, false, null, 300_000, 10_000, -1, Map.of(), null, null, false);
     }
 
     /** Returns a copy that declares the classes of the keys and values that a sink reads. Null declares no class. */
@@ -106,7 +109,8 @@ public record ConnectSettings(
                 topicPartitions,
                 topicConfig,
                 keys,
-                values);
+                values,
+                isOnce);
     }
 
     /**
@@ -141,7 +145,8 @@ public record ConnectSettings(
                 (int) Math.min(Integer.MAX_VALUE, number(given, "topic.partitions", topicPartitions)),
                 topicConfig(given),
                 load(given, "key.class", keyClass),
-                load(given, "value.class", valueClass));
+                load(given, "value.class", valueClass),
+                once(given));
         if (!given.isEmpty()) {
             throw new IllegalArgumentException(given.keySet().iterator().next()
                     + " is not a setting of connectors; expected one of "
@@ -183,6 +188,14 @@ public record ConnectSettings(
 
     private static long number(Map<String, String> given, String key, long byDefault) {
         return NumericSetting.number(key, given.remove(key), byDefault);
+    }
+
+    private boolean once(Map<String, String> given) {
+        String text = given.remove("once");
+        if (text != null && !text.matches("(?i)true|false")) {
+            throw new IllegalArgumentException("once=" + text + ": expected true or false");
+        }
+        return text == null ? isOnce : Boolean.parseBoolean(text);
     }
 
     private boolean tolerance(Map<String, String> given) {

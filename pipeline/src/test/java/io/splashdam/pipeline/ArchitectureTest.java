@@ -44,6 +44,14 @@ class ArchitectureTest {
             .resideInAPackage("..savepoint");
 
     @ArchTest
+    static final ArchRule theInterfacesOfConnectorsDependOnNoOtherPackage = noClasses()
+            .that()
+            .resideInAPackage("..pipeline.connector")
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("io.splashdam.pipeline..", "io.splashdam.streams..")
+                    .and(not(resideInAnyPackage("..pipeline.connector"))));
+
+    @ArchTest
     static final ArchRule noConnectorIsKnown = noClasses()
             .should()
             .dependOnClassesThat()

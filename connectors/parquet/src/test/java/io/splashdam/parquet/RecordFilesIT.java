@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileSink.Format;
@@ -14,7 +16,7 @@ import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RunOptions;
-import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import java.io.IOException;
@@ -67,29 +69,33 @@ class RecordFilesIT {
         Path in = Files.createDirectory(temp.resolve("in"));
         Files.createFile(in.resolve("_SUCCESS"));
         DuckDb.execute("COPY (FROM range(3) t(id)) TO '" + in.resolve("a.parquet") + "'");
-        DataFiles events = DataFiles.mirror(in).as(ParquetRows.of("id")).once();
+        TestSource events =
+                TestSource.of(DataFiles.mirror(in).as(ParquetRows.of("id"))).once();
         CollectingOutput rows = new CollectingOutput();
         CollectingOutput table = new CollectingOutput();
         poll(events, rows, 1, 2);
         Files.move(in.resolve("a.parquet"), in.resolve("b.parquet"));
         poll(events, rows, 1, 5);
-        poll(events.asTable(), table, 1 << 20, 1);
+        poll(TestSource.of(events).asTable(), table, 1 << 20, 1);
         assertThat(rows.keys).containsExactly("0", "1", "2");
 
         DuckDb.execute("COPY (FROM range(1, 4) t(id)) TO '" + in.resolve("b.parquet") + "'");
 
-        assertThatThrownBy(() -> events.open(rows.offsets).close()).hasMessageContaining("b.parquet was edited");
-        assertThat(events.review(events.accept(rows.offsets)).orElseThrow().edits())
+        assertThatThrownBy(() -> TestSource.of(events).open(rows).close()).hasMessageContaining("b.parquet was edited");
+        assertThat(TestSource.of(events)
+                        .review(TestSource.of(events).accept(rows.offsets))
+                        .edits())
                 .isEmpty();
-        poll(events.asTable(), table, 1 << 20, 1);
+        poll(TestSource.of(events).asTable(), table, 1 << 20, 1);
         assertThat(table.keys).containsExactly("0", "1", "2", "0", "3");
         assertThat(table.values.get(3)).isNull();
         assertThat(rows.rejected).isEmpty();
     }
 
-    private static void poll(DataFiles files, CollectingOutput output, long maxBytes, int starts) throws IOException {
+    private static void poll(SourceConnector files, CollectingOutput output, long maxBytes, int starts)
+            throws IOException {
         for (int i = 0; i < starts; i++) {
-            try (Source source = files.open(Map.copyOf(output.offsets))) {
+            try (Polled source = TestSource.of(files).open(output)) {
                 source.poll(output, maxBytes);
             }
         }
@@ -140,7 +146,7 @@ class RecordFilesIT {
         CollectingOutput output = new CollectingOutput();
 
         while (Files.exists(file)) {
-            try (Source source = watch("in").once().open(Map.copyOf(output.offsets))) {
+            try (Polled source = TestSource.of(watch("in")).once().open(output)) {
                 source.poll(output, 10_000);
                 source.onCommitted();
             }
@@ -159,7 +165,7 @@ class RecordFilesIT {
         Path other = Files.writeString(temp.resolve("in/b.parquet"), "id\n1\n");
         CollectingOutput output = new CollectingOutput();
 
-        try (Source source = watch("in").open(Map.of())) {
+        try (Polled source = TestSource.of(watch("in")).open(Map.of())) {
             while (Files.exists(other)) {
                 source.poll(output, 1 << 20);
                 source.onCommitted();
@@ -182,14 +188,12 @@ class RecordFilesIT {
     void aRollingExportDeliversItsNewRows() throws Exception {
         Path file = temp.resolve("a.parquet");
         CollectingOutput output = new CollectingOutput();
-        DataFiles feed = DataFiles.feed(file)
-                .as(ParquetRows.of("id"))
-                .withHistory(output)
-                .once();
+        TestSource feed =
+                TestSource.of(DataFiles.feed(file).as(ParquetRows.of("id"))).once();
 
         for (String range : List.of("1, 4", "2, 5", "3, 6")) {
             DuckDb.execute("COPY (SELECT range AS id FROM range(" + range + ")) TO '" + file + "'");
-            try (Source source = feed.open(Map.copyOf(output.offsets))) {
+            try (Polled source = TestSource.of(feed).open(output)) {
                 while (!source.isExhausted()) {
                     source.poll(output, 1 << 20);
                 }
@@ -208,7 +212,7 @@ class RecordFilesIT {
 
     private static CollectingOutput read(DataFiles watch) throws IOException {
         CollectingOutput output = new CollectingOutput();
-        try (Source source = watch.once().open(Map.of())) {
+        try (Polled source = TestSource.of(watch).once().open(Map.of())) {
             while (!source.isExhausted()) {
                 source.poll(output, 1 << 20);
                 source.onCommitted();

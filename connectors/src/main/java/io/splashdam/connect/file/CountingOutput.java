@@ -28,11 +28,6 @@ final class CountingOutput implements SourceOutput {
     }
 
     @Override
-    public void add(String sourcePartition, SourceRecord record) {
-        offer(sourcePartition, record, () -> sourcePartition);
-    }
-
-    @Override
     public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
         records++;
         bytes += OVERHEAD_BYTES + length(record.key()) + length(record.value());

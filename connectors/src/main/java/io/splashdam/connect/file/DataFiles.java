@@ -5,15 +5,16 @@ import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
-import io.splashdam.pipeline.connector.SourceConnector;
-import io.splashdam.pipeline.connector.SourceHistory;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,55 +27,37 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The files of a {@linkplain #mirror(String) mirror} are the whole truth, so the results follow each edit and each deletion.
  * The files of a {@linkplain #feed(String) feed} deliver records and may forget them, so the results keep all that was delivered.
- * Use {@link LogFiles} for a log that rotates.
+ * Use {@link LogFiles} for a log that rotates. Hidden files and those with the usual names of unfinished uploads, such as
+ * {@code *.tmp} and {@code *.part}, are ignored.
  *
- * @param path a file, or a directory
- * @param glob selects files below the directory; null selects the file, or the files directly in the directory. Hidden
- *     files and those with the usual names of unfinished uploads ({@code *.tmp}, {@code *.part}, …) are ignored
- * @param isMirror true for a mirror, and false for a feed
- * @param folder the folder to which a feed moves the files that it has read, or null if they stay
- * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
- * @param maxRecordBytes the size above which a record is rejected
- * @param settleMs how long a new or rewritten file must be unchanged before a service reads it
- * @param isOnce whether the source ends when it has read the present files. It then does not wait for them to settle
- * @param isTable whether the files are the rows of a table. The pipeline sets this
- * @param history the topic, with which a feed compares an overwritten file. The pipeline sets this
+ * <p>Immutable: the fields of a copy are set before it is returned.
  */
-public record DataFiles(
-        Path path,
-        @Nullable String glob,
-        boolean isMirror,
-        @Nullable Path folder,
-        FileFormat format,
-        @Nullable Charset charset,
-        int maxRecordBytes,
-        long settleMs,
-        boolean isOnce,
-        boolean isTable,
-        InstantSource clock,
-        SourceHistory history)
-        implements SourceConnector {
-    /** Validates the settings. */
-    public DataFiles {
-        RecordSettings.checkMaxRecordBytes(maxRecordBytes);
-        if (settleMs < 0) {
-            throw new IllegalArgumentException("settle.ms=" + settleMs + ": expected at least 0");
-        }
+public final class DataFiles implements RereadableSourceConnector {
+    private final Path path;
+    private final @Nullable String glob;
+    private final boolean isMirror;
+    private @Nullable Path folder;
+    private FileFormat format = new TextLines(false);
+    private @Nullable Charset charset;
+    private int maxRecordBytes = RecordSettings.DEFAULT_MAX_RECORD_BYTES;
+    private long settleMs = 1000;
+    private InstantSource clock = InstantSource.system();
+
+    /** Is set in the copy that a source or a review gets. */
+    private @Nullable Context context;
+
+    private DataFiles(Path path, @Nullable String glob, boolean isMirror) {
         if (glob != null) {
             FileSelection.checkGlob(glob);
         }
-        if (folder != null && isMirror) {
-            throw new IllegalArgumentException("move.to=" + folder + ": a mirror needs its files; read them as a feed");
-        }
-        if (folder != null && isBelow(path, folder)) {
-            throw new IllegalArgumentException(
-                    "move.to=" + folder + ": expected a folder that does not contain " + path);
-        }
+        this.path = path;
+        this.glob = glob;
+        this.isMirror = isMirror;
     }
 
     /** Mirrors the lines of a file, or of the files directly in a directory. See {@link #mirror(String)}. */
     public static DataFiles mirror(Path path) {
-        return of(path, null, true);
+        return new DataFiles(path, null, true);
     }
 
     /**
@@ -91,7 +74,7 @@ public record DataFiles(
 
     /** Reads the lines of a file, or of the files directly in a directory, as a feed. See {@link #feed(String)}. */
     public static DataFiles feed(Path path) {
-        return of(path, null, false);
+        return new DataFiles(path, null, false);
     }
 
     /**
@@ -108,41 +91,29 @@ public record DataFiles(
     private static DataFiles of(String pathOrGlob, boolean isMirror) {
         int start = FileSelection.globStart(pathOrGlob);
         return start < 0
-                ? of(Path.of(pathOrGlob), null, isMirror)
-                : of(Path.of(pathOrGlob.substring(0, start)), pathOrGlob.substring(start), isMirror);
+                ? new DataFiles(Path.of(pathOrGlob), null, isMirror)
+                : new DataFiles(Path.of(pathOrGlob.substring(0, start)), pathOrGlob.substring(start), isMirror);
     }
 
-    private static DataFiles of(Path path, @Nullable String glob, boolean isMirror) {
-        return new DataFiles(
-                path,
-                glob,
-                isMirror,
-                null,
-                new TextLines(false),
-                null,
-                RecordSettings.DEFAULT_MAX_RECORD_BYTES,
-                1000,
-                false,
-                false,
-                InstantSource.system(),
-                SourceHistory.NONE);
-    }
-
-    /** Returns a copy that splits each file into records of this format. */
+    /** Returns a copy that splits each file into records of this format. The default is lines of text. */
     public DataFiles as(FileFormat form) {
-        return new DataFiles(
-                path, glob, isMirror, folder, form, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, history);
+        return with(copy -> copy.format = form);
     }
 
     /**
      * Returns a feed that moves each file to a folder when its records are committed. A later file with the same name is a new
-     * file. A service reads a file when it has been unchanged for {@link #settleMs}.
+     * file. A service reads a file when it has {@linkplain #withSettleMs settled}.
      *
-     * @throws IllegalArgumentException if this is a mirror
+     * @throws IllegalArgumentException if this is a mirror, or the folder contains the files
      */
     public DataFiles movingTo(Path done) {
-        return new DataFiles(
-                path, glob, isMirror, done, format, charset, maxRecordBytes, settleMs, isOnce, false, clock, history);
+        if (isMirror) {
+            throw new IllegalArgumentException("move.to=" + done + ": a mirror needs its files; read them as a feed");
+        }
+        if (isBelow(path, done)) {
+            throw new IllegalArgumentException("move.to=" + done + ": expected a folder that does not contain " + path);
+        }
+        return with(copy -> copy.folder = done);
     }
 
     /** Returns a feed that moves each file to a folder. See {@link #movingTo(Path)}. */
@@ -150,107 +121,71 @@ public record DataFiles(
         return movingTo(Path.of(done));
     }
 
-    /** Returns a copy with another {@link #charset}. */
+    /** Returns a copy with a charset for files without a byte order mark. With null, UTF-8 is assumed and text is not validated. */
     public DataFiles withCharset(@Nullable Charset encoding) {
-        return new DataFiles(
-                path,
-                glob,
-                isMirror,
-                folder,
-                format,
-                encoding,
-                maxRecordBytes,
-                settleMs,
-                isOnce,
-                isTable,
-                clock,
-                history);
+        return with(copy -> copy.charset = encoding);
     }
 
     /** Returns a copy that rejects records of more than this many bytes. */
     public DataFiles withMaxRecordBytes(int bytes) {
-        return new DataFiles(
-                path, glob, isMirror, folder, format, charset, bytes, settleMs, isOnce, isTable, clock, history);
+        RecordSettings.checkMaxRecordBytes(bytes);
+        return with(copy -> copy.maxRecordBytes = bytes);
     }
 
-    /** Returns a copy with another {@link #settleMs}. */
+    /** Returns a copy with which a service reads a new or rewritten file when it has been unchanged for this long. A run does not wait. */
     public DataFiles withSettleMs(long ms) {
-        return new DataFiles(
-                path, glob, isMirror, folder, format, charset, maxRecordBytes, ms, isOnce, isTable, clock, history);
+        if (ms < 0) {
+            throw new IllegalArgumentException("settle.ms=" + ms + ": expected at least 0");
+        }
+        return with(copy -> copy.settleMs = ms);
     }
 
     /** Returns a copy that measures waiting times and the age of files with another clock. */
     public DataFiles withClock(InstantSource source) {
-        return new DataFiles(
-                path,
-                glob,
-                isMirror,
-                folder,
-                format,
-                charset,
-                maxRecordBytes,
-                settleMs,
-                isOnce,
-                isTable,
-                source,
-                history);
+        return with(copy -> copy.clock = source);
+    }
+
+    private DataFiles with(Consumer<DataFiles> change) {
+        DataFiles copy = new DataFiles(path, glob, isMirror);
+        copy.folder = folder;
+        copy.format = format;
+        copy.charset = charset;
+        copy.maxRecordBytes = maxRecordBytes;
+        copy.settleMs = settleMs;
+        copy.clock = clock;
+        change.accept(copy);
+        return copy;
     }
 
     @Override
-    public DataFiles once() {
-        return new DataFiles(
-                path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, true, isTable, clock, history);
-    }
-
-    /** A feed that moves its files passes on all their rows, because it has no earlier files to compare them with. */
-    @Override
-    public DataFiles asTable() {
-        return new DataFiles(
-                path,
-                glob,
-                isMirror,
-                folder,
-                format,
-                charset,
-                maxRecordBytes,
-                settleMs,
-                isOnce,
-                folder == null,
-                clock,
-                history);
-    }
-
-    @Override
-    public DataFiles withHistory(SourceHistory topic) {
-        return new DataFiles(
-                path, glob, isMirror, folder, format, charset, maxRecordBytes, settleMs, isOnce, isTable, clock, topic);
-    }
-
-    @Override
-    public Source open(Map<String, String> committed) throws IOException {
+    public Source open(Context given) throws IOException {
+        DataFiles files = with(copy -> copy.context = given);
         if (format instanceof ParquetRows) {
             // A missing module is reported before the first file arrives.
             ParquetFile.factory();
         }
-        if (committed.isEmpty()) {
-            new FileSelection(this).checkFirstStart();
+        if (given.offsets().isEmpty()) {
+            new FileSelection(files).checkFirstStart();
         }
-        return isTable ? new TableFileSource(this, committed) : new EventFileSource(this, committed);
+        return files.isTable()
+                ? new TableFileSource(files, given.offsets())
+                : new EventFileSource(files, given.offsets(), given.wakeUp());
     }
 
     @Override
-    public Optional<InputReview> review(Map<String, String> committed) throws IOException {
-        return Optional.of(
-                isTable
-                        ? new TableOffsets(this, committed).review(new FileWatch(this).list())
-                        : new EventReview(this, committed).review());
+    public InputReview review(Context given) throws IOException {
+        DataFiles files = with(copy -> copy.context = given);
+        return files.isTable()
+                ? new TableOffsets(files, given.offsets()).review(new FileWatch(files).list())
+                : new EventReview(files, given.offsets()).review();
     }
 
     @Override
-    public Map<String, String> accept(Map<String, String> committed) throws IOException {
-        return isTable
-                ? new TableOffsets(this, committed).accept(new FileWatch(this).list())
-                : new EventReview(this, committed).accept();
+    public Map<String, String> accept(Context given) throws IOException {
+        DataFiles files = with(copy -> copy.context = given);
+        return files.isTable()
+                ? new TableOffsets(files, given.offsets()).accept(new FileWatch(files).list())
+                : new EventReview(files, given.offsets()).accept();
     }
 
     @Override
@@ -259,8 +194,8 @@ public record DataFiles(
     }
 
     @Override
-    public boolean hasTextKeys() {
-        return true;
+    public Set<Trait> traits() {
+        return Set.of(Trait.TEXT_KEYS);
     }
 
     @Override
@@ -271,6 +206,63 @@ public record DataFiles(
     @Override
     public String position(String sourcePartition, String offset) {
         return EventOffsets.describe(sourcePartition, offset, format instanceof ParquetRows ? "row" : "line");
+    }
+
+    /** Returns the file, or the directory below which the files are. */
+    public Path path() {
+        return path;
+    }
+
+    /** Returns the folder to which a feed moves the files that it has read, or null if they stay. */
+    public @Nullable Path folder() {
+        return folder;
+    }
+
+    /** Returns the format of the files. */
+    public FileFormat format() {
+        return format;
+    }
+
+    /** Returns the {@linkplain #withCharset charset}, or null. */
+    public @Nullable Charset charset() {
+        return charset;
+    }
+
+    /** Returns the size above which a record is rejected. */
+    public int maxRecordBytes() {
+        return maxRecordBytes;
+    }
+
+    /** Returns how long a file has to {@linkplain #withSettleMs settle}. */
+    public long settleMs() {
+        return settleMs;
+    }
+
+    /** Returns null to select the file, or the files directly in the directory. */
+    @Nullable
+    String glob() {
+        return glob;
+    }
+
+    boolean isMirror() {
+        return isMirror;
+    }
+
+    InstantSource clock() {
+        return clock;
+    }
+
+    Context context() {
+        return Objects.requireNonNull(context);
+    }
+
+    boolean isOnce() {
+        return context().isOnce();
+    }
+
+    /** A feed that moves its files passes on all their rows, because it has no earlier files to compare them with. */
+    boolean isTable() {
+        return context().isTable() && folder == null;
     }
 
     boolean isInFolder(Path file) {

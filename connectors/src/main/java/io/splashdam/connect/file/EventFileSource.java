@@ -77,7 +77,7 @@ final class EventFileSource implements Source {
     private boolean isLoading;
     private boolean hasEnded;
 
-    EventFileSource(DataFiles files, Map<String, String> committed) throws IOException {
+    EventFileSource(DataFiles files, Map<String, String> committed, Runnable wakeUp) throws IOException {
         this.files = files;
         this.watch = new FileWatch(files);
         this.offsets = new EventOffsets(files, committed);
@@ -89,17 +89,13 @@ final class EventFileSource implements Source {
         }
         scan();
         isOpen = true;
-    }
-
-    @Override
-    public void setWakeUp(Runnable wakeUp) {
         if (!files.isOnce()) {
             writes.setWakeUp(wakeUp);
         }
     }
 
     @Override
-    public void poll(SourceOutput output, long maxBytes) throws IOException {
+    public boolean poll(SourceOutput output, long maxBytes) throws IOException {
         if (pending.isEmpty() && !hasEnded && watch.isDue()) {
             scan();
         }
@@ -113,7 +109,7 @@ final class EventFileSource implements Source {
                 // The topic cannot be read during the source's own transaction. A poll without output makes the task
                 // commit.
                 hasUncommittedOutput = counted.bytes() > 0;
-                return;
+                return hasBacklog();
             }
             readNext(counted, limit - counted.bytes());
             if (pending.isEmpty() && files.isOnce() && !isStarting) {
@@ -123,6 +119,7 @@ final class EventFileSource implements Source {
         }
         offsets.store(counted);
         hasUncommittedOutput |= counted.bytes() > 0;
+        return hasBacklog();
     }
 
     @Override
@@ -319,7 +316,10 @@ final class EventFileSource implements Source {
     private Result compare(DataFile file, Reading reading) throws IOException {
         KnownRecords earlier = known != null && isKnown(reading)
                 ? known
-                : new KnownRecords(offsets.earlierOf(reading), offsets.writer(), files.history());
+                : new KnownRecords(
+                        offsets.earlierOf(reading),
+                        offsets.writer(),
+                        files.context().history());
         known = earlier;
         try {
             Export export = new Export(files, file, positionOf(file), reading, earlier);
@@ -374,14 +374,11 @@ final class EventFileSource implements Source {
         return Objects.requireNonNull(offsets.of(file.name()));
     }
 
-    @Override
-    public boolean hasBacklog() {
+    private boolean hasBacklog() {
+        if (files.isOnce()) {
+            return !hasEnded || offsets.hasChanges();
+        }
         return isStarting || (isLoading && !pending.isEmpty()) || !awaited.isEmpty();
-    }
-
-    @Override
-    public boolean isExhausted() {
-        return hasEnded && !offsets.hasChanges();
     }
 
     @Override

@@ -116,8 +116,9 @@ final class EventReview {
         if (position == null || position.state() == State.FINISHED || reading == null || !reading.isCompared()) {
             return null;
         }
-        var known = new KnownRecords(offsets.earlierOf(reading), offsets.writer(), files.history());
-        return new Export(files.once(), file, position, reading, known);
+        var known = new KnownRecords(
+                offsets.earlierOf(reading), offsets.writer(), files.context().history());
+        return new Export(files, file, position, reading, known);
     }
 
     /** Returns all offsets with which there are no edits. */
@@ -126,7 +127,7 @@ final class EventReview {
             if (!offsets.foreign().isEmpty()
                     || (files.isMirror() && comparison.edited().contains(file.name()))) {
                 // The whole file is read, because the number of its last line depends on its format.
-                offsets.put(file.name(), Export.read(files.once(), file, FilePosition.unread(file), any -> {}));
+                offsets.put(file.name(), Export.read(files, file, FilePosition.unread(file), any -> {}));
             } else if (!files.isMirror()) {
                 acceptCorrections(file);
             }

@@ -7,8 +7,8 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.connector.RetriableFailure;
-import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.reread.DryReading;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
 import io.splashdam.streams.engine.time.LineHeader;
@@ -80,26 +80,13 @@ final class Export {
                 DataFileReader.open(files, file, from, files.isOnce() || files.readsSettledFiles(), () -> "")) {
             Result result = Result.MORE;
             while (reader != null && result == Result.MORE) {
-                result = reader.read(new Records(receiver), BYTES_PER_READ);
+                result = reader.read(new DryReading(receiver), BYTES_PER_READ);
             }
             if (reader == null || result == Result.CHANGED) {
                 throw new RetriableFailure(file.name() + " is being rewritten; try again when it is complete", null);
             }
             return reader.position().withRecords();
         }
-    }
-
-    private record Records(Consumer<SourceRecord> receiver) implements SourceOutput {
-        @Override
-        public void add(String sourcePartition, SourceRecord record) {
-            receiver.accept(record);
-        }
-
-        @Override
-        public void reject(String sourcePartition, String place, byte[] bytes, String reason) {}
-
-        @Override
-        public void setOffset(String sourcePartition, @Nullable String offset) {}
     }
 
     ExportDifference difference() {
@@ -144,7 +131,7 @@ final class Export {
         SortedMap<Long, String> lines = new TreeMap<>();
         for (long fromMs : List.of(ids.sinceMs(), 0L)) {
             if (lines.size() < ids.size()) {
-                files.history().read(fromMs, record -> {
+                files.context().history().read(fromMs, record -> {
                     long id = KnownRecords.idOf(record, writer);
                     if (ids.indexOf(id) >= 0) {
                         lines.put(id, describe(record));

@@ -47,7 +47,7 @@ final class ForeignOffsets {
         String answers = files.isMirror()
                 ? Remedy.RECALCULATE + " to calculate the results from the present files, or " + Remedy.ACCEPT
                         + " to keep the results and continue with later changes"
-                : Remedy.reread(files.history().sourceName()) + " to replace the records that the files still hold, or "
+                : Remedy.reread(files.context().name()) + " to replace the records that the files still hold, or "
                         + Remedy.ACCEPT + " to keep the old records and read only the new ones";
         return new IOException(String.join(", and ", edits) + ", so the source cannot continue; use " + answers);
     }

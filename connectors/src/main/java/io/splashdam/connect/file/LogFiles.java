@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * is read again from its beginning, which the summary of a pipeline reports. Use {@link DataFiles} for data that may be edited.
  *
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
- * @param isOnce whether the source stops at the end of the file; the last line then needs no line end
  * @param maxRecordBytes the size above which a record is rejected
  * @param rotationWaitMs how long a rotated file may still be written to before the next one is read
  * @param rotatedFiles globs for the rotated files, absolute or relative to the directory of the log; the default is the usual names in its
@@ -29,7 +29,6 @@ public record LogFiles(
         Path path,
         RecordFormat format,
         @Nullable Charset charset,
-        boolean isOnce,
         int maxRecordBytes,
         long rotationWaitMs,
         List<String> rotatedFiles,
@@ -49,7 +48,6 @@ public record LogFiles(
                 path,
                 new TextLines(false),
                 null,
-                false,
                 RecordSettings.DEFAULT_MAX_RECORD_BYTES,
                 1000,
                 List.of(),
@@ -57,33 +55,28 @@ public record LogFiles(
     }
 
     public LogFiles as(RecordFormat form) {
-        return new LogFiles(path, form, charset, isOnce, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
+        return new LogFiles(path, form, charset, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
     }
 
     public LogFiles withCharset(@Nullable Charset encoding) {
-        return new LogFiles(path, format, encoding, isOnce, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
-    }
-
-    @Override
-    public LogFiles once() {
-        return new LogFiles(path, format, charset, true, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
+        return new LogFiles(path, format, encoding, maxRecordBytes, rotationWaitMs, rotatedFiles, clock);
     }
 
     public LogFiles withMaxRecordBytes(int bytes) {
-        return new LogFiles(path, format, charset, isOnce, bytes, rotationWaitMs, rotatedFiles, clock);
+        return new LogFiles(path, format, charset, bytes, rotationWaitMs, rotatedFiles, clock);
     }
 
     public LogFiles withRotationWaitMs(long ms) {
-        return new LogFiles(path, format, charset, isOnce, maxRecordBytes, ms, rotatedFiles, clock);
+        return new LogFiles(path, format, charset, maxRecordBytes, ms, rotatedFiles, clock);
     }
 
     public LogFiles withRotatedFiles(List<String> globs) {
-        return new LogFiles(path, format, charset, isOnce, maxRecordBytes, rotationWaitMs, globs, clock);
+        return new LogFiles(path, format, charset, maxRecordBytes, rotationWaitMs, globs, clock);
     }
 
     /** Measures waiting times with another clock. */
     public LogFiles withClock(InstantSource source) {
-        return new LogFiles(path, format, charset, isOnce, maxRecordBytes, rotationWaitMs, rotatedFiles, source);
+        return new LogFiles(path, format, charset, maxRecordBytes, rotationWaitMs, rotatedFiles, source);
     }
 
     RecordSettings records() {
@@ -91,8 +84,8 @@ public record LogFiles(
     }
 
     @Override
-    public Source open(Map<String, String> committed) throws IOException {
-        return new TailSource(this, committed);
+    public Source open(Context context) throws IOException {
+        return new TailSource(this, context);
     }
 
     @Override
@@ -110,8 +103,8 @@ public record LogFiles(
     }
 
     @Override
-    public boolean hasTextKeys() {
-        return true;
+    public Set<Trait> traits() {
+        return Set.of(Trait.TEXT_KEYS);
     }
 
     @Override

@@ -31,6 +31,10 @@ final class LogScan {
     record PendingFile(String key, LogFile file, TextFile content, boolean isComplete) {}
 
     private final LogFiles tail;
+
+    /** True if the last line needs no line end, because the source ends there. */
+    private final boolean isOnce;
+
     private final LogSnapshot snapshot;
     private final LogPositions positions;
     private final LogIdentity identity;
@@ -39,8 +43,10 @@ final class LogScan {
     private final List<String> warnings = new ArrayList<>();
     private boolean isRewritten;
 
-    LogScan(LogFiles tail, LogSnapshot snapshot, LogPositions committed, RotationTimers timers) throws IOException {
+    LogScan(LogFiles tail, boolean isOnce, LogSnapshot snapshot, LogPositions committed, RotationTimers timers)
+            throws IOException {
         this.tail = tail;
+        this.isOnce = isOnce;
         this.snapshot = snapshot;
         this.positions = committed.copy();
         this.identity = new LogIdentity(snapshot.listing(), positions);
@@ -82,7 +88,7 @@ final class LogScan {
     }
 
     private boolean mayBecomeCopy(LogFile file, Fingerprint sample) {
-        return !tail.isOnce() && identity.mayBecomeCopy(file, sample);
+        return !isOnce && identity.mayBecomeCopy(file, sample);
     }
 
     /** Returns the rotated files that have content or may still get some, oldest first. */
@@ -162,7 +168,7 @@ final class LogScan {
                 return true;
             }
             // As long as no later file has content, the program may not have noticed the rotation.
-            boolean isComplete = content.isGzip() || tail.isOnce() || (hasSuccessor && timers.isSettled(file));
+            boolean isComplete = content.isGzip() || isOnce || (hasSuccessor && timers.isSettled(file));
             select(key, file, isComplete);
             return isComplete || (hasSuccessor && timers.hasWaited(file));
         } catch (TextFile.Unreadable e) {
@@ -232,7 +238,7 @@ final class LogScan {
                 onReplaced(previous);
             }
             positions.setActive(key);
-            select(key, file, tail.isOnce());
+            select(key, file, isOnce);
         }
     }
 

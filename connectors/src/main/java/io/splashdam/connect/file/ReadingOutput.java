@@ -16,11 +16,6 @@ record ReadingOutput(Reading reading, @Nullable Overlap overlap, SourceOutput ta
     record Overlap(KnownRecords known, KnownRecords.Matcher matcher) {}
 
     @Override
-    public void add(String sourcePartition, SourceRecord record) {
-        offer(sourcePartition, record, () -> sourcePartition);
-    }
-
-    @Override
     public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
         if (overlap != null) {
             int index = overlap.matcher().take(KnownRecords.hash(record.value()));

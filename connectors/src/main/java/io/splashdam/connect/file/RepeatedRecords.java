@@ -48,24 +48,18 @@ final class RepeatedRecords {
     }
 
     /** Returns an output that examines each record, and passes it on. Without a target, it discards the records. */
-    SourceOutput watching(@Nullable SourceOutput target) {
+    SourceOutput watching(SourceOutput target) {
         return new SourceOutput() {
-            @Override
-            public void add(String sourcePartition, SourceRecord record) {
-                offer(sourcePartition, record, () -> sourcePartition);
-            }
 
             @Override
             public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
                 examine(record.value());
-                return target == null || target.offer(sourcePartition, record, place);
+                return target.offer(sourcePartition, record, place);
             }
 
             @Override
             public void reject(String sourcePartition, String place, byte[] bytes, String reason) {
-                if (target != null) {
-                    target.reject(sourcePartition, place, bytes, reason);
-                }
+                target.reject(sourcePartition, place, bytes, reason);
             }
 
             @Override

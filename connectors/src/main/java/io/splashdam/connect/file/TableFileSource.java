@@ -51,9 +51,9 @@ final class TableFileSource implements Source {
     }
 
     @Override
-    public void poll(SourceOutput output, long maxBytes) throws IOException {
+    public boolean poll(SourceOutput output, long maxBytes) throws IOException {
         try {
-            if (reading == null && !isExhausted() && watch.isDue()) {
+            if (reading == null && watch.isDue()) {
                 scan(watch.list(), output);
             }
             if (reading != null) {
@@ -64,6 +64,7 @@ final class TableFileSource implements Source {
             lastAttempt = null;
             close();
         }
+        return isStarting || reading != null;
     }
 
     private void scan(FileListing listing, SourceOutput output) throws IOException {
@@ -190,16 +191,6 @@ final class TableFileSource implements Source {
             log.warn("{}", text);
         }
         warning = text;
-    }
-
-    @Override
-    public boolean hasBacklog() {
-        return isStarting || reading != null;
-    }
-
-    @Override
-    public boolean isExhausted() {
-        return files.isOnce() && !hasBacklog();
     }
 
     @Override

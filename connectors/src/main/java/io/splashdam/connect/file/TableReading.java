@@ -207,11 +207,6 @@ final class TableReading implements AutoCloseable {
         }
 
         @Override
-        public void add(String sourcePartition, SourceRecord record) {
-            offer(sourcePartition, record, file::name);
-        }
-
-        @Override
         public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
             byte[] key = record.key();
             byte[] value = Objects.requireNonNull(record.value());

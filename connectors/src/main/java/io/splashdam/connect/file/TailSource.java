@@ -7,7 +7,9 @@ import io.splashdam.connect.file.TailPosition.State;
 import io.splashdam.connect.file.TailPosition.Version;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.reread.DryReading;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
@@ -36,6 +38,7 @@ final class TailSource implements Source {
     private static final long MIN_LOAD_BYTES = 64 << 10;
 
     private final LogFiles tail;
+    private final boolean isOnce;
     private final String name;
     private final RotationTimers timers;
     private final WriteEvents writes;
@@ -67,17 +70,21 @@ final class TailSource implements Source {
         }
     }
 
-    TailSource(LogFiles tail, Map<String, String> committed) throws IOException {
+    TailSource(LogFiles tail, SourceConnector.Context context) throws IOException {
         this.tail = tail;
+        this.isOnce = context.isOnce();
         this.name = tail.path().toString();
-        this.positions = LogPositions.parse(name, committed);
+        this.positions = LogPositions.parse(name, context.offsets());
         this.timers = new RotationTimers(tail.rotationWaitMs());
         this.writes = new WriteEvents(tail.path());
         if (Files.isDirectory(tail.path())) {
             throw new IOException(name + " is a directory; use a source of type files, or name a file in it");
         }
-        if (tail.isOnce() && !Files.exists(tail.path()) && positions.all().isEmpty()) {
+        if (isOnce && !Files.exists(tail.path()) && positions.all().isEmpty()) {
             throw new IOException("there is no file " + name + "; name one that can be read");
+        }
+        if (!isOnce) {
+            writes.setWakeUp(context.wakeUp());
         }
     }
 
@@ -89,27 +96,20 @@ final class TailSource implements Source {
             return positions.repeats().isFound();
         }
         try (LogSnapshot snapshot = new LogSnapshot(tail, positions)) {
-            LogScan scan = new LogScan(tail.once(), snapshot, positions, new RotationTimers(0));
+            LogScan scan = new LogScan(tail, true, snapshot, positions, new RotationTimers(0));
             scan.run(tail.clock().millis());
             RepeatedRecords repeats = scan.positions().repeats();
             if (scan.isRewritten()) {
                 TextFile active = scan.pending().get(scan.pending().size() - 1).content();
                 new RecordReader(active, tail.records(), 0, 1, Fingerprint.EMPTY)
-                        .read(repeats.watching(null), name, active.storedBytes(), true);
+                        .read(repeats.watching(new DryReading(any -> {})), name, active.storedBytes(), true);
             }
             return repeats.isFound();
         }
     }
 
     @Override
-    public void setWakeUp(Runnable wakeUp) {
-        if (!tail.isOnce()) {
-            writes.setWakeUp(wakeUp);
-        }
-    }
-
-    @Override
-    public void poll(SourceOutput output, long maxBytes) throws IOException {
+    public boolean poll(SourceOutput output, long maxBytes) throws IOException {
         long nowMs = tail.clock().millis();
         if (isScanDue(nowMs)) {
             scan(nowMs);
@@ -124,6 +124,7 @@ final class TailSource implements Source {
             openNext();
         }
         positions.store(output);
+        return hasBacklog();
     }
 
     /** Begins a load if there is a new file or much new content. Lines that are appended later do not prolong the load. */
@@ -143,7 +144,7 @@ final class TailSource implements Source {
 
     private boolean isScanDue(long nowMs) throws IOException {
         OpenFile open = current;
-        if (isExhausted() || (open != null && !open.isAtEnd)) {
+        if (open != null && !open.isAtEnd) {
             return false;
         }
         if (RotationTimers.hasElapsed(scannedAtMs, nowMs, SCAN_INTERVAL_MS)) {
@@ -168,7 +169,7 @@ final class TailSource implements Source {
                 continueUnlisted(open, snapshot, nowMs);
                 return;
             }
-            LogScan scan = new LogScan(tail, snapshot, positions, timers);
+            LogScan scan = new LogScan(tail, isOnce, snapshot, positions, timers);
             boolean isAll = scan.run(nowMs);
             snapshot.validate();
             hasSelectedAll = isAll;
@@ -330,14 +331,11 @@ final class TailSource implements Source {
         return reader.position() - before;
     }
 
-    @Override
-    public boolean hasBacklog() {
+    private boolean hasBacklog() {
+        if (isOnce) {
+            return !hasSelectedAll || current != null;
+        }
         return !pending.isEmpty() || (current != null && current.loadEnd > 0);
-    }
-
-    @Override
-    public boolean isExhausted() {
-        return tail.isOnce() && hasSelectedAll && current == null;
     }
 
     @Override

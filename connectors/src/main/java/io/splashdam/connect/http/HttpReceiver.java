@@ -24,14 +24,12 @@ final class HttpReceiver implements Receiver {
     private final Context context;
     private final JsonValues format;
     private final Senders senders;
-    private final boolean isOnce;
     private final RequestQueue queue;
 
-    HttpReceiver(Context context, JsonValues format, Senders senders, boolean isOnce) {
+    HttpReceiver(Context context, JsonValues format, Senders senders) {
         this.context = context;
         this.format = format;
         this.senders = senders;
-        this.isOnce = isOnce;
         this.queue = new RequestQueue(context.name(), RequestQueue.MAX_WAIT_MS);
     }
 
@@ -42,11 +40,11 @@ final class HttpReceiver implements Receiver {
 
     @Override
     public Source open() throws IOException {
-        if (!isOnce && !context.hasServer()) {
+        if (!context.isOnce() && !context.hasServer()) {
             throw new IOException("this source needs an HTTP server, but the console is off; add "
                     + Remedy.flagOrJava("--http PORT", "set(\"http\", PORT)"));
         }
-        return new RequestWriter(context, queue, isOnce);
+        return new RequestWriter(context, queue);
     }
 
     @Override
@@ -68,7 +66,7 @@ final class HttpReceiver implements Receiver {
         if (ofSender != null) {
             return ofSender;
         }
-        if (isOnce) {
+        if (context.isOnce()) {
             return Responses.unavailable(
                     name(), "accepts no requests in a run to the end; run the pipeline as a service");
         }

@@ -5,8 +5,7 @@ import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.task.Receiver;
 import java.io.IOException;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,25 +15,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each process of the pipeline accepts requests. In a run to the end, the source ends at once. Immutable.
  */
-public final class HttpSource implements SourceConnector {
+public abstract sealed class HttpSource implements SourceConnector {
     private final @Nullable String key;
     private final @Nullable String token;
-    private final boolean isOnce;
 
-    private HttpSource(@Nullable String key, @Nullable String token, boolean isOnce) {
+    private HttpSource(@Nullable String key, @Nullable String token) {
         this.key = key;
         this.token = token;
-        this.isOnce = isOnce;
     }
 
     /** Returns a source whose records have the text of this field as their key. */
     public static HttpSource of(String key) {
-        return new HttpSource(key, null, false);
+        return new Receiving(key, null);
     }
 
     /** Returns a source whose records have no key. They all go to one partition. */
     public static HttpSource withoutKey() {
-        return new HttpSource(null, null, false);
+        return new Receiving(null, null);
     }
 
     /**
@@ -48,7 +45,7 @@ public final class HttpSource implements SourceConnector {
             throw new IllegalArgumentException(
                     "token is empty; expected a long random text, such as the output of openssl rand -hex 16");
         }
-        return new HttpSource(key, token.strip(), isOnce);
+        return new Receiving(key, token.strip());
     }
 
     /** Returns the field that becomes the key, or null if the records have no keys. */
@@ -56,23 +53,10 @@ public final class HttpSource implements SourceConnector {
         return key;
     }
 
-    /** Returns a copy that accepts no requests, and ends at once. */
-    @Override
-    public HttpSource once() {
-        return new HttpSource(key, token, true);
-    }
-
     /** Always fails. A pipeline opens this source together with its HTTP server. */
     @Override
-    public Source open(Map<String, String> committed) throws IOException {
+    public Source open(Context context) throws IOException {
         throw new IOException("an HttpSource cannot be opened by another connector; add it to the pipeline itself");
-    }
-
-    @Override
-    public <T> Optional<T> unwrap(Class<T> type) {
-        Receiver.Factory factory =
-                context -> new HttpReceiver(context, new JsonValues(key), new Senders(context, token), isOnce);
-        return Optional.of(factory).filter(type::isInstance).map(type::cast);
     }
 
     @Override
@@ -86,12 +70,24 @@ public final class HttpSource implements SourceConnector {
     }
 
     @Override
-    public boolean hasTextKeys() {
-        return true;
+    public Set<Trait> traits() {
+        return Set.of(Trait.TEXT_KEYS);
     }
 
     @Override
     public String fingerprint() {
         return key == null ? "http requests" : "http requests, key=" + key;
+    }
+
+    /** Keeps the internal interface out of the public API. */
+    private static final class Receiving extends HttpSource implements Receiver.Factory {
+        Receiving(@Nullable String key, @Nullable String token) {
+            super(key, token);
+        }
+
+        @Override
+        public Receiver create(Receiver.Context context) {
+            return new HttpReceiver(context, new JsonValues(key()), new Senders(context, super.token));
+        }
     }
 }

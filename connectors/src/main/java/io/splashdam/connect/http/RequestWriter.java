@@ -14,18 +14,16 @@ final class RequestWriter implements Source {
 
     private final Receiver.Context context;
     private final RequestQueue queue;
-    private final boolean isOnce;
     private List<PendingRequest> taken = List.of();
     private boolean hasOffset;
 
-    RequestWriter(Receiver.Context context, RequestQueue queue, boolean isOnce) {
+    RequestWriter(Receiver.Context context, RequestQueue queue) {
         this.context = context;
         this.queue = queue;
-        this.isOnce = isOnce;
     }
 
     @Override
-    public void poll(SourceOutput output, long maxBytes) {
+    public boolean poll(SourceOutput output, long maxBytes) {
         taken = queue.take(maxBytes);
         for (PendingRequest request : taken) {
             Page refusal = refusal(request);
@@ -37,6 +35,7 @@ final class RequestWriter implements Source {
                 context.pollNow();
             }
         }
+        return false;
     }
 
     /** Checks all records before the first one is added, because other requests share the transaction. */
@@ -70,11 +69,6 @@ final class RequestWriter implements Source {
     public void onCommitted() {
         taken.forEach(request -> queue.respond(request, Responses.written(request.records.size())));
         taken = List.of();
-    }
-
-    @Override
-    public boolean isExhausted() {
-        return isOnce;
     }
 
     @Override

@@ -3,14 +3,14 @@ package io.splashdam.connect.jdbc;
 import io.splashdam.connect.table.TableComparison;
 import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
-import io.splashdam.pipeline.connector.SourceConnector;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  *     connection
  * @param delay how long after its change a row is read; requires {@code timestamp}
  * @param maxRows the maximum number of rows per query
- * @param isOnce true ends the source when there are no more rows
  */
 public record JdbcSource(
         Database database,
@@ -39,9 +38,8 @@ public record JdbcSource(
         @Nullable String timestamp,
         @Nullable ZoneId timeZone,
         Duration delay,
-        int maxRows,
-        boolean isOnce)
-        implements SourceConnector {
+        int maxRows)
+        implements RereadableSourceConnector {
     /** Validates the settings. */
     public JdbcSource {
         if (maxRows < 1) {
@@ -54,7 +52,7 @@ public record JdbcSource(
 
     /** Returns a source that reads new rows, but not changed ones. */
     public static JdbcSource of(Database database, String table, String incrementing) {
-        return new JdbcSource(database, table, incrementing, null, null, Duration.ZERO, 1000, false);
+        return new JdbcSource(database, table, incrementing, null, null, Duration.ZERO, 1000);
     }
 
     /**
@@ -62,42 +60,38 @@ public record JdbcSource(
      * is read once.
      */
     public JdbcSource withTimestamp(String column, Duration wait) {
-        return new JdbcSource(database, table, incrementing, column, timeZone, wait, maxRows, isOnce);
+        return new JdbcSource(database, table, incrementing, column, timeZone, wait, maxRows);
     }
 
     /** Returns a copy of this source with another time zone for timestamp columns that have none. */
     public JdbcSource inTimeZone(ZoneId zone) {
-        return new JdbcSource(database, table, incrementing, timestamp, zone, delay, maxRows, isOnce);
+        return new JdbcSource(database, table, incrementing, timestamp, zone, delay, maxRows);
     }
 
     @Override
-    public JdbcSource once() {
-        return new JdbcSource(database, table, incrementing, timestamp, timeZone, delay, maxRows, true);
-    }
-
-    @Override
-    public Source open(Map<String, String> committed) throws IOException {
+    public Source open(Context context) throws IOException {
+        Map<String, String> committed = context.offsets();
         for (String partition : committed.keySet()) {
             if (TableComparison.isOwn(partition)) {
                 throw JdbcPosition.ofAnotherMode(partition);
             }
         }
         JdbcPosition position = JdbcPosition.parse(committed.get(table), timestamp != null);
-        return JdbcSourceReader.open(this, position, new WriterId(committed));
+        return JdbcSourceReader.open(this, context.isOnce(), position, new WriterId(committed));
     }
 
     /** Returns no findings. Does not connect to the database. */
     @Override
-    public Optional<InputReview> review(Map<String, String> committed) {
-        WriterId writer = new WriterId(committed);
-        return Optional.of(new InputReview(
+    public InputReview review(Context context) {
+        WriterId writer = new WriterId(context.offsets());
+        return new InputReview(
                 InputReview.Kind.KEYED_FEED,
                 List.of(),
                 List.of(),
                 List.of(),
                 "all rows of table " + table,
                 writer::hasWritten,
-                writer.offsets()));
+                writer.offsets());
     }
 
     @Override
@@ -106,8 +100,8 @@ public record JdbcSource(
     }
 
     @Override
-    public boolean hasTextKeys() {
-        return true;
+    public Set<Trait> traits() {
+        return Set.of(Trait.TEXT_KEYS);
     }
 
     @Override

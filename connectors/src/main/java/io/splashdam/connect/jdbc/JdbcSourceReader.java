@@ -27,6 +27,7 @@ final class JdbcSourceReader implements Source {
     private static final int MAX_COUNT_SECONDS = 10;
 
     private final JdbcSource source;
+    private final boolean isOnce;
     private final Connection connection;
     private final DatabaseTable databaseTable;
     private final SourceColumn id;
@@ -36,11 +37,13 @@ final class JdbcSourceReader implements Source {
     private final @Nullable OpenInserts openInserts;
     private @Nullable JdbcPosition position;
     private boolean isAtEnd;
-    private boolean hasBacklog = true;
+    private boolean hasBacklog;
 
-    private JdbcSourceReader(JdbcSource source, Connection connection, @Nullable JdbcPosition position, WriterId writer)
+    private JdbcSourceReader(
+            JdbcSource source, boolean isOnce, Connection connection, @Nullable JdbcPosition position, WriterId writer)
             throws IOException, SQLException {
         this.source = source;
+        this.isOnce = isOnce;
         this.connection = connection;
         this.position = position;
         this.writer = writer;
@@ -55,11 +58,11 @@ final class JdbcSourceReader implements Source {
         this.openInserts = hasLocks && timestamp == null ? new OpenInserts(databaseTable, id) : null;
     }
 
-    static JdbcSourceReader open(JdbcSource source, @Nullable JdbcPosition position, WriterId writer)
+    static JdbcSourceReader open(JdbcSource source, boolean isOnce, @Nullable JdbcPosition position, WriterId writer)
             throws IOException {
         Connection connection = source.database().connectForText();
         return source.database().openTable(connection, source.table(), () -> {
-            JdbcSourceReader reader = new JdbcSourceReader(source, connection, position, writer);
+            JdbcSourceReader reader = new JdbcSourceReader(source, isOnce, connection, position, writer);
             reader.warnOfRowsThatAreNotRead();
             return reader;
         });
@@ -123,7 +126,7 @@ final class JdbcSourceReader implements Source {
     }
 
     @Override
-    public void poll(SourceOutput output, long maxBytes) throws IOException {
+    public boolean poll(SourceOutput output, long maxBytes) throws IOException {
         String sql = sql();
         try {
             String limit = openInserts == null ? null : openInserts.completeUpTo(connection);
@@ -140,6 +143,8 @@ final class JdbcSourceReader implements Source {
         } catch (SQLException e) {
             throw SqlFailure.of(source.database(), sql, e);
         }
+        // A run also waits for the inserts that have begun.
+        return isOnce ? !isAtEnd : hasBacklog;
     }
 
     private String sql() {
@@ -237,16 +242,6 @@ final class JdbcSourceReader implements Source {
             output.reject(source.table(), place, keyBytes, String.valueOf(e.getMessage()));
             return keyBytes.length;
         }
-    }
-
-    @Override
-    public boolean hasBacklog() {
-        return hasBacklog;
-    }
-
-    @Override
-    public boolean isExhausted() {
-        return source.isOnce() && isAtEnd;
     }
 
     @Override

@@ -34,6 +34,10 @@ final class JdbcTableReader implements Source {
     private static final int FETCH_ROWS = 1000;
 
     private final JdbcTableSource source;
+
+    /** A table that is only looked up keeps its rows while it is empty, as between a TRUNCATE and the next import. */
+    private final boolean isLookup;
+
     private final Connection connection;
     private final TableComparison comparison;
     private final RowReader reader;
@@ -48,9 +52,15 @@ final class JdbcTableReader implements Source {
     private boolean hasWarned;
     private long finishedMs;
 
-    private JdbcTableReader(JdbcTableSource source, Connection connection, TableComparison comparison, WriterId writer)
+    private JdbcTableReader(
+            JdbcTableSource source,
+            boolean isLookup,
+            Connection connection,
+            TableComparison comparison,
+            WriterId writer)
             throws IOException, SQLException {
         this.source = source;
+        this.isLookup = isLookup;
         this.connection = connection;
         this.comparison = comparison;
         this.writer = writer;
@@ -83,16 +93,18 @@ final class JdbcTableReader implements Source {
         }
     }
 
-    static JdbcTableReader open(JdbcTableSource source, TableComparison comparison, WriterId writer)
+    static JdbcTableReader open(JdbcTableSource source, boolean isLookup, TableComparison comparison, WriterId writer)
             throws IOException {
         Connection connection = source.database().connectForText();
         return source.database()
                 .openTable(
-                        connection, source.table(), () -> new JdbcTableReader(source, connection, comparison, writer));
+                        connection,
+                        source.table(),
+                        () -> new JdbcTableReader(source, isLookup, connection, comparison, writer));
     }
 
     @Override
-    public void poll(SourceOutput target, long maxBytes) throws IOException {
+    public boolean poll(SourceOutput target, long maxBytes) throws IOException {
         SourceOutput output = writer.marking(target);
         try {
             if (rows == null && !isDeleting && isDue()) {
@@ -113,11 +125,12 @@ final class JdbcTableReader implements Source {
         } catch (SQLException e) {
             throw SqlFailure.of(source.database(), sql, e);
         }
+        return !hasRead || rows != null || isDeleting;
     }
 
     /** The events that arrive while a lookup table is empty would lose their rows for good. */
     private boolean keepsRows() {
-        boolean isEmptied = source.isLookup() && count == 0 && comparison.hasRows();
+        boolean isEmptied = isLookup && count == 0 && comparison.hasRows();
         if (isEmptied && !hasWarned) {
             log.warn("{} has become empty. Its topic keeps the rows until the table has a row again", source.table());
         }
@@ -136,9 +149,8 @@ final class JdbcTableReader implements Source {
     private boolean isDue() {
         // The difference is negative if the clock was set back.
         return !hasRead
-                || (!source.isOnce()
-                        && Math.abs(source.clock().millis() - finishedMs)
-                                >= source.refresh().toMillis());
+                || Math.abs(source.clock().millis() - finishedMs)
+                        >= source.refresh().toMillis();
     }
 
     /** Does not return before it has output or has read all rows, because a poll without output counts as the end of the input. */
@@ -194,16 +206,6 @@ final class JdbcTableReader implements Source {
             }
         }
         return keys.size() == 1 ? String.valueOf(value) : new String(reader.json(row, keys), UTF_8);
-    }
-
-    @Override
-    public boolean hasBacklog() {
-        return !hasRead || rows != null || isDeleting;
-    }
-
-    @Override
-    public boolean isExhausted() {
-        return source.isOnce() && hasRead;
     }
 
     @Override

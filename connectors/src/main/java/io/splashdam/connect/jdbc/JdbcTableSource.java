@@ -3,14 +3,14 @@ package io.splashdam.connect.jdbc;
 import io.splashdam.connect.table.TableComparison;
 import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
-import io.splashdam.pipeline.connector.SourceConnector;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps a topic equal to a small table, exactly once. It reads the whole table again and again, and writes a JSON object for
@@ -26,20 +26,10 @@ import java.util.Optional;
  *     one column, or a JSON object with several. A row is rejected if its key is NULL, or is that of another row
  * @param refresh {@code refresh.ms}: the pause between two readings
  * @param maxRows {@code max.rows}: the source fails if the table is larger. It needs about 200 bytes of heap for each row
- * @param isOnce true ends the source after one reading
- * @param isLookup whether the topic is only read as a table. It then keeps its rows while the table is empty, as between a TRUNCATE
- *     and the next import. The pipeline sets this
  */
 public record JdbcTableSource(
-        Database database,
-        String table,
-        List<String> keyColumns,
-        Duration refresh,
-        int maxRows,
-        boolean isOnce,
-        boolean isLookup,
-        InstantSource clock)
-        implements SourceConnector {
+        Database database, String table, List<String> keyColumns, Duration refresh, int maxRows, InstantSource clock)
+        implements RereadableSourceConnector {
     /** The default of {@code refresh.ms}. */
     public static final int REFRESH_MS = 5_000;
 
@@ -60,44 +50,28 @@ public record JdbcTableSource(
     /** Returns a source that reads a table every five seconds, with its primary key as the key. */
     public static JdbcTableSource of(Database database, String table) {
         return new JdbcTableSource(
-                database,
-                table,
-                List.of(),
-                Duration.ofMillis(REFRESH_MS),
-                MAX_ROWS,
-                false,
-                false,
-                InstantSource.system());
+                database, table, List.of(), Duration.ofMillis(REFRESH_MS), MAX_ROWS, InstantSource.system());
     }
 
     /** Returns a copy of this source with other {@link #keyColumns}. */
     public JdbcTableSource keyedBy(String... columns) {
-        return new JdbcTableSource(database, table, List.of(columns), refresh, maxRows, isOnce, isLookup, clock);
+        return new JdbcTableSource(database, table, List.of(columns), refresh, maxRows, clock);
     }
 
     /** Returns a copy of this source with another pause between two readings. */
     public JdbcTableSource refreshing(Duration pause) {
-        return new JdbcTableSource(database, table, keyColumns, pause, maxRows, isOnce, isLookup, clock);
+        return new JdbcTableSource(database, table, keyColumns, pause, maxRows, clock);
     }
 
     @Override
-    public JdbcTableSource once() {
-        return new JdbcTableSource(database, table, keyColumns, refresh, maxRows, true, isLookup, clock);
-    }
-
-    @Override
-    public JdbcTableSource asTable() {
-        return new JdbcTableSource(database, table, keyColumns, refresh, maxRows, isOnce, true, clock);
-    }
-
-    @Override
-    public Source open(Map<String, String> committed) throws IOException {
+    public Source open(Context context) throws IOException {
+        Map<String, String> committed = context.offsets();
         for (Map.Entry<String, String> offset : committed.entrySet()) {
             if (!TableComparison.isOwn(offset.getKey()) && !offset.getKey().equals(WriterId.KEY)) {
                 throw JdbcPosition.ofAnotherMode(offset.getValue());
             }
         }
-        return JdbcTableReader.open(this, new TableComparison(committed), new WriterId(committed));
+        return JdbcTableReader.open(this, context.isTable(), new TableComparison(committed), new WriterId(committed));
     }
 
     @Override
@@ -108,24 +82,18 @@ public record JdbcTableSource(
 
     /** Returns no findings, because the source can read its table again. Does not connect to the database. */
     @Override
-    public Optional<InputReview> review(Map<String, String> committed) {
-        WriterId writer = new WriterId(committed);
-        Map<String, String> offsets = TableComparison.withUnknownValues(committed);
+    public InputReview review(Context context) {
+        WriterId writer = new WriterId(context.offsets());
+        Map<String, String> offsets = TableComparison.withUnknownValues(context.offsets());
         offsets.putAll(writer.offsets());
-        return Optional.of(new InputReview(
+        return new InputReview(
                 InputReview.Kind.KEYED_FEED,
                 List.of(),
                 List.of(),
                 List.of(),
                 "all rows of table " + table,
                 writer::hasWritten,
-                offsets));
-    }
-
-    /** Returns compaction, because retention would delete the rows that do not change. */
-    @Override
-    public Map<String, String> topicDefaults() {
-        return Map.of("cleanup.policy", "compact");
+                offsets);
     }
 
     @Override
@@ -134,8 +102,8 @@ public record JdbcTableSource(
     }
 
     @Override
-    public boolean hasTextKeys() {
-        return true;
+    public Set<Trait> traits() {
+        return Set.of(Trait.TEXT_KEYS, Trait.COMPACTED);
     }
 
     @Override

@@ -84,12 +84,6 @@ public final class WriterId {
         }
 
         @Override
-        public void add(String sourcePartition, SourceRecord record) {
-            store(target);
-            target.add(sourcePartition, record.with(header));
-        }
-
-        @Override
         public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
             store(target);
             return target.offer(sourcePartition, record.with(header), place);

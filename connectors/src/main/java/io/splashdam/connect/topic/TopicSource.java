@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -20,7 +21,8 @@ import java.util.function.Supplier;
  */
 public record TopicSource(Supplier<LogConnection> cluster, String topic) implements SourceConnector {
     @Override
-    public Source open(Map<String, String> committed) throws IOException {
+    public Source open(Context context) throws IOException {
+        Map<String, String> committed = context.offsets();
         LogClient logClient = cluster.get().unwrap(LogClient.class);
         try {
             int partitions = logClient.partitionCount(topic);
@@ -39,8 +41,8 @@ public record TopicSource(Supplier<LogConnection> cluster, String topic) impleme
     }
 
     @Override
-    public boolean copiesLog() {
-        return true;
+    public Set<Trait> traits() {
+        return Set.of(Trait.COPIES_LOG);
     }
 
     @Override

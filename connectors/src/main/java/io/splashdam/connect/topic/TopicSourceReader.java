@@ -127,7 +127,7 @@ final class TopicSourceReader implements Source {
 
     /** Always passes on whole batches, whose size is limited by the fetch size. */
     @Override
-    public void poll(SourceOutput output, long maxBytes) throws IOException {
+    public boolean poll(SourceOutput output, long maxBytes) throws IOException {
         try {
             checkTopic();
             changes.forEach(output::setOffset);
@@ -161,10 +161,6 @@ final class TopicSourceReader implements Source {
         } catch (LogAccessFailure e) {
             throw toRetriable(e);
         }
-    }
-
-    @Override
-    public boolean hasBacklog() {
         return !backlogEnds.isEmpty();
     }
 

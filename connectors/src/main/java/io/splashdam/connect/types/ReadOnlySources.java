@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the sources of a load test, which read their input once and leave it as it is. */
+/** Creates the sources of a load test, which leave their input as it is. */
 final class ReadOnlySources {
     private ReadOnlySources() {}
 
@@ -28,11 +28,11 @@ final class ReadOnlySources {
         boolean onlyReads = (original instanceof DataFiles files && files.folder() == null)
                 || original instanceof JdbcSource
                 || original instanceof JdbcTableSource;
-        return onlyReads ? Optional.of(original.once()) : Optional.empty();
+        return onlyReads ? Optional.of(original) : Optional.empty();
     }
 
     static SourceConnector ofSample(@Nullable SourceConnector original, Path file, @Nullable String keyField) {
-        DataFiles files = like(original, DataFiles.feed(file)).once();
+        DataFiles files = like(original, DataFiles.feed(file));
         return keyField == null ? files : files.as(withKey(files.format(), keyField));
     }
 

@@ -62,12 +62,11 @@ final class SourceTypes {
         FileFormat format = format(connectorProperties);
         String folder = connectorProperties.optional("move.to");
         connectorProperties.warnUnless(format instanceof RecordFormat, "charset", "format=text, utf8, json or csv");
-        DataFiles files = (folder == null ? byDefault : byDefault.movingTo(folder))
+        return (folder == null ? byDefault : byDefault.movingTo(folder))
                 .as(format)
                 .withCharset(charset(connectorProperties))
                 .withMaxRecordBytes(connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()))
                 .withSettleMs(connectorProperties.number("settle.ms", (int) byDefault.settleMs()));
-        return connectorProperties.flag("once") ? files.once() : files;
     }
 
     private static DataFiles files(String path, @Nullable String mode) {
@@ -94,7 +93,6 @@ final class SourceTypes {
                 byDefault.path(),
                 format,
                 charset(connectorProperties),
-                connectorProperties.flag("once"),
                 connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()),
                 connectorProperties.number("rotation.wait.ms", (int) byDefault.rotationWaitMs()),
                 connectorProperties.list("rotated.files"),
@@ -148,8 +146,6 @@ final class SourceTypes {
                     connectorProperties.list("key"),
                     Duration.ofMillis(connectorProperties.number("refresh.ms", JdbcTableSource.REFRESH_MS)),
                     connectorProperties.number("max.rows", JdbcTableSource.MAX_ROWS),
-                    connectorProperties.flag("once"),
-                    false,
                     InstantSource.system());
         }
         if (incrementing == null || incrementing.isEmpty()) {
@@ -164,8 +160,7 @@ final class SourceTypes {
                 timestamp,
                 timeZone(connectorProperties),
                 Duration.ofMillis(connectorProperties.number("timestamp.delay.ms", 0)),
-                connectorProperties.number("batch.max.rows", 1000),
-                connectorProperties.flag("once"));
+                connectorProperties.number("batch.max.rows", 1000));
     }
 
     private static @Nullable ZoneId timeZone(ConnectorProperties connectorProperties) {

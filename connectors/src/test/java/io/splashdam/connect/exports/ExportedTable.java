@@ -4,11 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat;
-import io.splashdam.pipeline.connector.Source;
 import io.splashdam.streams.serde.JsonSerde;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -55,7 +56,7 @@ final class ExportedTable {
         String name = file.getFileName().toString();
         RecordFormat format = name.endsWith(".csv") ? CsvLines.of("id") : new JsonLines("id");
         CollectingOutput output = new CollectingOutput();
-        try (Source source = LogFiles.of(file).as(format).once().open(Map.of())) {
+        try (Polled source = TestSource.of(LogFiles.of(file).as(format)).once().open(Map.of())) {
             while (!source.isExhausted()) {
                 source.poll(output, 1 << 20);
                 source.onCommitted();

@@ -3,6 +3,7 @@ package io.splashdam.connect.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import java.io.IOException;
@@ -119,8 +120,8 @@ class CopiedFilesTest {
     })
     void nameAndContentIdentifyAFile(String change, String path, String expected) throws Exception {
         shell("mkdir d && seq 3 > d/in");
-        run(tail("d/in").once());
-        replace(change, false, tail(path).once());
+        run(TestSource.of(tail("d/in")).once());
+        replace(change, false, TestSource.of(tail(path)).once());
         run(tail(path));
         assertThat(String.join("", out.values)).isEqualTo(expected);
     }
@@ -149,7 +150,7 @@ class CopiedFilesTest {
     @Test
     void theCompleteCopyOfADamagedFileIsReadFromItsBeginning() throws Exception {
         shell("mkdir d && seq 90000 | gzip > x && head -c 99999 x > d/in.gz");
-        run(inbox().once());
+        run(TestSource.of(inbox()).once());
         assertThat(out.rejected).singleElement().asString().contains("a complete copy", "a second time");
         out.values.clear();
         replace("mv x d/in.gz", false, inbox());
@@ -159,8 +160,11 @@ class CopiedFilesTest {
     @Test
     void theLineEndThatAnEditorAddsIsNoRecord() throws Exception {
         shell("mkdir d && printf 1 > d/in");
-        run(tail("d/in").once());
-        replace("seq 2 > x && echo >> x && mv x d/in", false, tail("d/in").once());
+        run(TestSource.of(tail("d/in")).once());
+        replace(
+                "seq 2 > x && echo >> x && mv x d/in",
+                false,
+                TestSource.of(tail("d/in")).once());
         assertLines(2, "");
     }
 
@@ -180,14 +184,13 @@ class CopiedFilesTest {
     private DataFiles inbox() {
         return DataFiles.feed(temp.resolve("d"))
                 .movingTo(temp.resolve("d").resolve("done"))
-                .withHistory(out)
                 .withClock(() -> Instant.ofEpochMilli(nowMs));
     }
 
     /** Reads the first bytes in the directory, and moves no file. */
     private void begin(int bytes) throws IOException {
         stop();
-        source = inbox().open(out.offsets);
+        source = TestSource.of(inbox()).open(out);
         source.poll(out, bytes);
         nowMs += inbox().settleMs();
         source.poll(out, bytes);
@@ -213,7 +216,7 @@ class CopiedFilesTest {
 
     private void run(SourceConnector connector) throws IOException {
         stop();
-        source = connector.open(out.offsets);
+        source = TestSource.of(connector).open(out);
         read();
     }
 

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
@@ -38,7 +40,7 @@ abstract class DataFilesFixture {
     }
 
     DataFiles feed(String glob) {
-        return DataFiles.feed(directory + "/" + glob).withClock(clock).withHistory(out);
+        return DataFiles.feed(directory + "/" + glob).withClock(clock);
     }
 
     /** Returns the values of the topic. */
@@ -80,12 +82,11 @@ abstract class DataFilesFixture {
     List<String> run(SourceConnector connector) throws IOException {
         out.values.clear();
         out.keys.clear();
-        try (Source source = connector.once().open(Map.copyOf(out.offsets))) {
+        try (Polled source = TestSource.of(connector).once().open(out)) {
             for (int i = 0; i < 10_000 && !source.isExhausted(); i++) {
                 source.poll(out, 1 << 20);
             }
             assertThat(source.isExhausted()).isTrue();
-            assertThat(source.hasBacklog()).isFalse();
         }
         return out.values;
     }
@@ -102,11 +103,11 @@ abstract class DataFilesFixture {
     }
 
     InputReview review(SourceConnector connector) throws IOException {
-        return connector.review(Map.copyOf(out.offsets)).orElseThrow();
+        return TestSource.of(connector).withHistory(out).review(Map.copyOf(out.offsets));
     }
 
     void accept(SourceConnector connector) throws IOException {
-        Map<String, String> accepted = connector.accept(Map.copyOf(out.offsets));
+        Map<String, String> accepted = TestSource.of(connector).withHistory(out).accept(Map.copyOf(out.offsets));
         out.offsets.clear();
         out.offsets.putAll(accepted);
     }

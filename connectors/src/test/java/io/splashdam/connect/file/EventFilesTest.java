@@ -8,8 +8,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.connect.InterceptedFileSystem;
 import io.splashdam.connect.InterceptedFileSystem.Call;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.CsvLines;
-import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -59,9 +61,10 @@ class EventFilesTest extends DataFilesFixture {
     @Test
     void onlyAServiceWaitsForTheFirstFileOfAGlob() throws IOException {
         assertThatThrownBy(() -> run(files("*.txt"))).hasMessageContainingAll("no file matches", "*.txt");
-        assertThatThrownBy(() -> files("a.txt").open(Map.of())).hasMessageContainingAll("there is no file", "a.txt");
-        try (Source source = files("*.txt").open(Map.of())) {
-            assertThat(source.hasBacklog()).isFalse();
+        assertThatThrownBy(() -> TestSource.of(files("a.txt")).open(Map.of()))
+                .hasMessageContainingAll("there is no file", "a.txt");
+        try (Polled source = TestSource.of(files("*.txt")).open(Map.of())) {
+            assertThat(source.poll(out, 1)).isFalse();
             write("a.txt", "one\n".repeat(3));
             skippedMs += 2000;
             source.poll(out, 1);
@@ -126,7 +129,7 @@ class EventFilesTest extends DataFilesFixture {
     @Test
     void anEditBehindThePositionContinues() throws IOException {
         write("a", "one\nbad\n");
-        try (Source source = files("a").once().open(Map.of())) {
+        try (Polled source = TestSource.of(files("a")).once().open(Map.of())) {
             source.poll(out, 1);
         }
         write("a", "one\ncorrected\n");
@@ -194,7 +197,7 @@ class EventFilesTest extends DataFilesFixture {
     @Test
     void aServiceWaitsForHalfALineAndForAFileThatIsBeingRewritten() throws IOException {
         write("a", "one\ntw");
-        try (Source source = files("a").open(Map.of())) {
+        try (Polled source = TestSource.of(files("a")).open(Map.of())) {
             assertThat(follow(source, 60_000)).containsExactly("one");
             append("a", "o\n");
             assertThat(follow(source, 400)).containsExactly("two");
@@ -213,7 +216,7 @@ class EventFilesTest extends DataFilesFixture {
     @Test
     void aServiceReportsAnEditedFileThatKeepsGrowing() throws IOException {
         write("a", "one\n");
-        try (Source source = files("a").open(Map.of())) {
+        try (Polled source = TestSource.of(files("a")).open(Map.of())) {
             follow(source, 400);
             write("a", "uno\n");
 
@@ -228,9 +231,9 @@ class EventFilesTest extends DataFilesFixture {
     }
 
     /** Returns a service that has read a file of 20 MB with the line {@code 500} at its beginning. */
-    private Source followLargeFile() throws IOException {
+    private Polled followLargeFile() throws IOException {
         write("a", "500\n" + ("x".repeat(99_999) + "\n").repeat(200));
-        Source source = files("a").open(Map.of());
+        Polled source = TestSource.of(files("a")).open(Map.of());
         while (source.hasBacklog()) {
             source.poll(out, 1 << 20);
         }
@@ -246,7 +249,7 @@ class EventFilesTest extends DataFilesFixture {
 
     @Test
     void aLargeFileIsCheckedAfterItsAppendedLinesHaveBeenRead() throws IOException {
-        try (Source source = followLargeFile()) {
+        try (Polled source = followLargeFile()) {
             append("a", "one\ntw");
             assertThat(follow(source, 4)).containsExactly("one");
             append("a", "o\n");
@@ -261,7 +264,7 @@ class EventFilesTest extends DataFilesFixture {
 
     @Test
     void anEditOfALargeFileIsNoticedAlthoughTheFileKeepsGrowing() throws IOException {
-        try (Source source = followLargeFile()) {
+        try (Polled source = followLargeFile()) {
             append("a", "one\n");
             follow(source, 120);
             // The running check has passed this position.
@@ -282,7 +285,7 @@ class EventFilesTest extends DataFilesFixture {
 
     @Test
     void anEditDuringTheCheckOfALargeFileIsNoticedByTheNextCheck() throws IOException {
-        try (Source source = followLargeFile()) {
+        try (Polled source = followLargeFile()) {
             append("a", "one\n");
             follow(source, 120);
             overwrite("a", 0, "550");
@@ -298,7 +301,7 @@ class EventFilesTest extends DataFilesFixture {
 
     @Test
     void anEditAtTheEndOfALargeFileStopsTheSourceAtOnce() throws IOException {
-        try (Source source = followLargeFile()) {
+        try (Polled source = followLargeFile()) {
             overwrite("a", Files.size(path("a")) - 2, "y\none\n");
 
             assertThat(follow(source, 4)).isEmpty();
@@ -313,8 +316,9 @@ class EventFilesTest extends DataFilesFixture {
         write("real/a", "one\n");
         Files.createSymbolicLink(path("a"), path("real/a"));
         AtomicInteger wakeUps = new AtomicInteger();
-        try (Source source = (isLog ? LogFiles.of(path("a")) : files("a")).open(Map.of())) {
-            source.setWakeUp(wakeUps::incrementAndGet);
+        try (Polled source = TestSource.of((isLog ? LogFiles.of(path("a")) : files("a")))
+                .withWakeUp(wakeUps::incrementAndGet)
+                .open(Map.of())) {
             follow(source, 400);
 
             append("a", "two\n");
@@ -329,7 +333,7 @@ class EventFilesTest extends DataFilesFixture {
         writeGzip("a.gz", "one\ntwo");
         byte[] whole = Files.readAllBytes(path("a.gz"));
         Files.write(path("a.gz"), Arrays.copyOf(whole, whole.length - 11));
-        try (Source source = files("a.gz").open(Map.of())) {
+        try (Polled source = TestSource.of(files("a.gz")).open(Map.of())) {
             List<String> values = new ArrayList<>(follow(source, 60_000));
             Files.write(path("a.gz"), whole);
             values.addAll(follow(source, 400));
@@ -353,7 +357,7 @@ class EventFilesTest extends DataFilesFixture {
                 }))
                 .as(CsvLines.of("id"))
                 .withClock(clock);
-        DataFiles files = isTable ? events.asTable() : events;
+        SourceConnector files = isTable ? TestSource.of(events).asTable() : events;
         // The files are so new that their stamps prove nothing.
         skippedMs = -60_000;
         assertThat(run(files)).hasSize(50);
@@ -377,7 +381,7 @@ class EventFilesTest extends DataFilesFixture {
     void aServicePausesAfterAFileWasDeletedButWaitsForItsReturn() throws IOException {
         write("a", "one\n");
         write("b", "two\n");
-        try (Source source = files("*").open(Map.of())) {
+        try (Polled source = TestSource.of(files("*")).open(Map.of())) {
             follow(source, 400);
             Files.delete(path("a"));
             follow(source, 4000);
@@ -413,7 +417,7 @@ class EventFilesTest extends DataFilesFixture {
     @ValueSource(booleans = {false, true})
     void aFolderThatSparkIsWritingIsAnObstacle(boolean isTable) throws IOException {
         DataFiles events = files("**/*.csv").as(CsvLines.of("id"));
-        DataFiles files = isTable ? events.asTable() : events;
+        SourceConnector files = isTable ? TestSource.of(events).asTable() : events;
         write("part-0.csv", "id\n1\n");
         write("_temporary/0/part-1.csv", "id\n2\n");
 

@@ -3,12 +3,12 @@ package io.splashdam.connect.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.connect.TestSource;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -256,7 +256,7 @@ class FeedTest extends DataFilesFixture {
     @Test
     void aServiceFollowsAnOverwrittenFileAndPausesAtACorrection() throws IOException {
         export("1,a 2,a 3,a");
-        try (Source source = feed().open(Map.of())) {
+        try (Source source = TestSource.of(feed()).open(out)) {
             follow(source, 400);
             export("2,a");
             assertThat(follow(source, 60_000)).isEmpty();

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
-import io.splashdam.pipeline.connector.Source;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,25 +38,24 @@ class FileEncodingTest {
         Path inbox = Files.createTempDirectory(directory, "inbox");
         Files.write(inbox.resolve("data"), content);
         CollectingOutput tailed = new CollectingOutput();
-        try (Source source = LogFiles.of(inbox.resolve("data"))
-                .as(format)
-                .withCharset(charset)
+        try (Polled source = TestSource.of(
+                        LogFiles.of(inbox.resolve("data")).as(format).withCharset(charset))
                 .once()
-                .open(tailed.offsets)) {
+                .open(tailed)) {
             for (int i = 0; i < 100 && !source.isExhausted(); i++) {
                 source.poll(tailed, 1 + i);
             }
             assertThat(source.isExhausted()).isTrue();
         }
         CollectingOutput out = new CollectingOutput();
-        DataFiles watch = DataFiles.feed(inbox)
-                .movingTo(inbox.resolve("done"))
-                .as(format)
-                .withCharset(charset)
+        TestSource watch = TestSource.of(DataFiles.feed(inbox)
+                        .movingTo(inbox.resolve("done"))
+                        .as(format)
+                        .withCharset(charset))
                 .once();
         for (int i = 0; i < 100 && Files.exists(inbox.resolve("data")); i++) {
             // The source is reopened for each piece, because it must be able to continue from every position.
-            try (Source source = watch.open(out.offsets)) {
+            try (Polled source = TestSource.of(watch).open(out)) {
                 source.poll(out, 1 + i);
                 source.onCommitted();
             }

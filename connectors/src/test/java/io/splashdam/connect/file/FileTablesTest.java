@@ -3,9 +3,10 @@ package io.splashdam.connect.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.connector.InputReview;
-import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -14,8 +15,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FileTablesTest extends DataFilesFixture {
-    private DataFiles table() {
-        return files("*.csv").as(CsvLines.of("id")).asTable();
+    private TestSource table() {
+        return TestSource.of(files("*.csv").as(CsvLines.of("id"))).asTable();
     }
 
     /** Returns the new records as {@code key=city}, and tombstones as {@code key=}. */
@@ -84,14 +85,16 @@ class FileTablesTest extends DataFilesFixture {
         write("a.csv", "id,city\n1,Oslo\n");
         run(table());
 
-        assertThat(changes(run(table().as(CsvLines.of("city"))))).containsExactly("1=", "Oslo=Oslo");
+        assertThat(changes(run(
+                        TestSource.of(files("*.csv").as(CsvLines.of("city"))).asTable())))
+                .containsExactly("1=", "Oslo=Oslo");
     }
 
     @Test
     void aServiceReadsAppendedRowsAtOnceAndWaitsForARewrittenFile() throws IOException {
         write("a.csv", "id,city\n1,Oslo\n");
-        try (Source source = table().open(Map.of())) {
-            assertThat(source.hasBacklog()).isTrue();
+        try (Polled source = TestSource.of(table()).open(Map.of())) {
+
             assertThat(changes(follow(source, 0))).containsExactly("1=Oslo");
             assertThat(source.hasBacklog()).isFalse();
             append("a.csv", "2,Rome\n3,Bo");
@@ -129,7 +132,7 @@ class FileTablesTest extends DataFilesFixture {
 
     @Test
     void aFeedKeepsTheRowsThatHaveVanished() throws IOException {
-        DataFiles feed = feed("*.csv").as(CsvLines.of("id")).asTable();
+        TestSource feed = TestSource.of(feed("*.csv").as(CsvLines.of("id"))).asTable();
         write("a.csv", "id,city\n1,Oslo\n2,Rome\n");
         run(feed);
         write("a.csv", "");
@@ -160,6 +163,7 @@ class FileTablesTest extends DataFilesFixture {
 
         assertThat(out.records).hasSize(4).allMatch(review(table()).isReplaced());
         assertThat(out.records).allMatch(review(events).isReplaced());
-        assertThat(out.records).noneMatch(table().review(Map.of()).orElseThrow().isReplaced());
+        assertThat(out.records)
+                .noneMatch(TestSource.of(table()).review(Map.of()).isReplaced());
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.InterceptedFileSystem;
 import io.splashdam.connect.InterceptedFileSystem.Call;
+import io.splashdam.connect.TestSource;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
@@ -95,7 +96,7 @@ class LogRotationTest {
     }
 
     private void startAndRead() throws IOException {
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
         }
     }
@@ -107,7 +108,7 @@ class LogRotationTest {
     @Test
     void twoRotationsWithinTheWaitLoseNoFile() throws IOException {
         write("A");
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             source.poll(out, 1 << 20);
             rename("app.log", "app.log.1");
             write("B");
@@ -185,7 +186,7 @@ class LogRotationTest {
     @Test
     void aFileThatIsCompressedAfterItWasReadIsNotReadAgain() throws IOException {
         write("A");
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             rename("app.log", "app.log.1");
             write("B");
@@ -254,7 +255,7 @@ class LogRotationTest {
     void anotherDirectoryIsReadWhenItIsNamed() throws IOException {
         write("A1");
         LogFiles tail = tail().withRotatedFiles(List.of("archive/*/app-*.log.gz"));
-        try (Source source = tail.open(out.offsets)) {
+        try (Source source = TestSource.of(tail).open(out)) {
             read(source);
         }
         write("A2" + LONG);
@@ -263,7 +264,7 @@ class LogRotationTest {
         write("B");
         compress(file("app.log"), archive.resolve("app-12-22-2026-1.log.gz"));
         write("C");
-        try (Source source = tail.open(out.offsets)) {
+        try (Source source = TestSource.of(tail).open(out)) {
             read(source);
         }
         assertThat(firstWords()).containsExactly("A1", "A2", "B", "C");
@@ -291,7 +292,7 @@ class LogRotationTest {
     @Test
     void aCopyThatHasNotReplacedItsOriginalYetIsNotRead() throws IOException {
         write("A" + LONG);
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             Files.copy(file("app.log"), file("app.log.1"));
             touch(file("app.log.1"));
@@ -310,7 +311,7 @@ class LogRotationTest {
     @Test
     void aProgramThatLeavesAHoleAfterATruncationIsFollowed() throws IOException {
         write("A" + LONG);
-        try (Source source = tail().open(out.offsets);
+        try (Source source = TestSource.of(tail()).open(out);
                 RandomAccessFile program = new RandomAccessFile(file("app.log").toFile(), "rw")) {
             read(source);
             long position = program.length();
@@ -329,7 +330,7 @@ class LogRotationTest {
     @Test
     void aFileThatIsWrittenAnewUpToTheSameLengthIsReadAgain() throws IOException {
         write("one");
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             Files.writeString(file("app.log"), "two\n");
             read(source);
@@ -361,7 +362,7 @@ class LogRotationTest {
     @Test
     void linesThatAreWrittenAfterTheNextFileWasBegunAreRead() throws IOException {
         write("A1");
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             rename("app.log", "app.log.1");
             write("B");
@@ -377,7 +378,7 @@ class LogRotationTest {
     @Test
     void aLineIsNotSplitWhileTheProgramStillWritesToTheRenamedFile() throws IOException {
         write("A");
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             rename("app.log", "app.log.1");
             Files.createFile(file("app.log"));
@@ -431,14 +432,14 @@ class LogRotationTest {
                 .withRotationWaitMs(100)
                 .withClock(() -> Instant.ofEpochMilli(nowMs));
         write(first.resolve("app.log"), "A1");
-        try (Source source = tail.open(out.offsets)) {
+        try (Source source = TestSource.of(tail).open(out)) {
             read(source);
         }
         write(first.resolve("app.log"), "A2");
         write(second.resolve("app.log"), "B");
         Files.delete(current);
         Files.createSymbolicLink(current, second);
-        try (Source source = tail.open(out.offsets)) {
+        try (Source source = TestSource.of(tail).open(out)) {
             read(source);
         }
         assertThat(out.values).containsExactly("A1", "A2", "B");
@@ -471,14 +472,14 @@ class LogRotationTest {
         LogFiles tail = tail().as(CsvLines.of("id"));
         write("id,name");
         write("1,Ann");
-        try (Source source = tail.open(out.offsets)) {
+        try (Source source = TestSource.of(tail).open(out)) {
             read(source);
         }
         rename("app.log", "app.log.1");
         compress("app.log.1");
         write("name,id");
         write("Bob,2");
-        try (Source source = tail.open(out.offsets)) {
+        try (Source source = TestSource.of(tail).open(out)) {
             read(source);
         }
         assertThat(out.keys).containsExactly("1", "2");
@@ -505,7 +506,7 @@ class LogRotationTest {
     @Test
     void aFileThatIsDeletedAndCreatedAnewIsFollowed() throws IOException {
         Files.createFile(file("app.log"));
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             Files.delete(file("app.log"));
             write("A");
@@ -523,7 +524,7 @@ class LogRotationTest {
     @Test
     void linesOfADeletedFileThatIsStillOpenAreRead() throws IOException {
         write("A1");
-        try (Source source = tail().open(out.offsets);
+        try (Source source = TestSource.of(tail()).open(out);
                 OutputStream program = Files.newOutputStream(file("app.log"), StandardOpenOption.APPEND)) {
             read(source);
             Files.delete(file("app.log"));
@@ -549,7 +550,7 @@ class LogRotationTest {
             write(line);
             startAndRead();
         }
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             nowMs += 100_000;
             read(source);
@@ -563,8 +564,8 @@ class LogRotationTest {
     @Test
     void anArchiveThatWasUnavailableForADayIsNotReadAgain() throws IOException {
         Path archive = Files.createDirectory(temp.resolve("archive"));
-        try (Source source =
-                tail().withRotatedFiles(List.of("../archive/*.log.gz")).open(out.offsets)) {
+        try (Source source = TestSource.of(tail().withRotatedFiles(List.of("../archive/*.log.gz")))
+                .open(out)) {
             read(source);
             write("A");
             compress(file("app.log"), archive.resolve("a.log.gz"));
@@ -593,7 +594,8 @@ class LogRotationTest {
                 throw new AccessDeniedException(path.toString());
             }
         });
-        try (Source source = LogFiles.of(restricted).withRotationWaitMs(0).open(out.offsets)) {
+        try (Source source =
+                TestSource.of(LogFiles.of(restricted).withRotationWaitMs(0)).open(out)) {
             read(source);
         }
         assertThat(out.values).containsExactly("A", "C");
@@ -613,7 +615,8 @@ class LogRotationTest {
         AtomicInteger opens = new AtomicInteger();
         Path counted = InterceptedFileSystem.intercept(
                 file("app.log"), (call, path) -> opens.addAndGet(call == Call.OPEN ? 1 : 0));
-        try (Source source = LogFiles.of(counted).withRotationWaitMs(0).open(out.offsets)) {
+        try (Source source =
+                TestSource.of(LogFiles.of(counted).withRotationWaitMs(0)).open(out)) {
             read(source);
             read(source);
         }
@@ -665,7 +668,7 @@ class LogRotationTest {
     @Test
     void aProgramThatKeepsWritingToARotatedFileDoesNotBlockTheActiveOne() throws IOException {
         write("old");
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             rename("app.log", "app.log.1");
             write("new");
@@ -683,7 +686,7 @@ class LogRotationTest {
     @Test
     void aFileThatWasEmptyAtItsRotationIsReadBeforeTheNext() throws IOException {
         Files.createFile(file("app.log"));
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             rename("app.log", "app.log.2");
             Files.createFile(file("app.log"));
@@ -700,7 +703,8 @@ class LogRotationTest {
     @Test
     void numberedLogsOfOtherProgramsAreNotRotatedFiles() throws IOException {
         write(file("2.log"), "A");
-        try (Source source = LogFiles.of(file("2.log")).withRotationWaitMs(0).open(out.offsets)) {
+        try (Source source =
+                TestSource.of(LogFiles.of(file("2.log")).withRotationWaitMs(0)).open(out)) {
             read(source);
             write(file("1.log"), "foreign");
             write(file("2.log"), "B");
@@ -714,7 +718,7 @@ class LogRotationTest {
         write("A");
         Path other = Files.createDirectory(temp.resolve("logs-2")).resolve("app.log");
         write(other, "foreign");
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             rename("app.log", "app.log.1");
             write("B");
@@ -768,8 +772,8 @@ class LogRotationTest {
         startAndRead();
         nowMs += 30 * 86_400_000L;
         startAndRead();
-        try (Source source =
-                tail().withRotatedFiles(List.of(archive + "/app-*.log")).open(out.offsets)) {
+        try (Source source = TestSource.of(tail().withRotatedFiles(List.of(archive + "/app-*.log")))
+                .open(out)) {
             read(source);
         }
         assertThat(firstWords()).containsExactly("A", "B", "C");
@@ -793,7 +797,7 @@ class LogRotationTest {
     @Test
     void aShortFileThatWasCompressedBeforeItsLastLineIsNotReadAgain() throws IOException {
         write("first");
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             compressWhileOpen(source);
             read(source);
         }
@@ -804,7 +808,7 @@ class LogRotationTest {
     @Test
     void aLongFileThatWasCompressedBeforeItsLastLineIsNotReadAgainAfterARestart() throws IOException {
         write(numberedLines(5000));
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             compressWhileOpen(source);
             source.poll(out, 1 << 20);
         }
@@ -814,7 +818,7 @@ class LogRotationTest {
 
     @Test
     void aTruncationIsNoticedWhileALongHoleIsSkipped() throws IOException {
-        try (Source source = tail().open(out.offsets);
+        try (Source source = TestSource.of(tail()).open(out);
                 RandomAccessFile program = new RandomAccessFile(file("app.log").toFile(), "rw")) {
             program.seek(1 << 20);
             program.writeBytes("A\n");
@@ -843,7 +847,7 @@ class LogRotationTest {
     @Test
     void aCopyThatIsShorterThanWhatWasReadGetsOnePosition() throws IOException {
         write("A" + LONG);
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             touch(Files.copy(file("app.log"), file("app.log.1")));
             write("B");
@@ -866,7 +870,8 @@ class LogRotationTest {
         AtomicInteger calls = new AtomicInteger();
         Path counted = InterceptedFileSystem.intercept(
                 file("app.log"), (call, path) -> calls.addAndGet(path.endsWith("app.log") ? 0 : 1));
-        try (Source source = LogFiles.of(counted).withClock(tail().clock()).open(out.offsets)) {
+        try (Source source =
+                TestSource.of(LogFiles.of(counted).withClock(tail().clock())).open(out)) {
             source.poll(out, 1 << 20);
             calls.set(0);
             source.poll(out, 1 << 20);
@@ -880,7 +885,7 @@ class LogRotationTest {
     @Test
     void anUnfinishedFileWithTheSameHeaderIsNotACopyOfADeletedFile() throws IOException {
         write("header\nA");
-        try (Source source = tail().open(out.offsets)) {
+        try (Source source = TestSource.of(tail()).open(out)) {
             read(source);
             Files.delete(file("app.log"));
             Files.writeString(file("app.log.1"), "hea");
@@ -895,7 +900,8 @@ class LogRotationTest {
     @Test
     void aGlobDoesNotMatchFilesWithAnUnsupportedCompression() throws IOException {
         write("A");
-        try (Source source = tail().withRotatedFiles(List.of("app.log.*")).open(out.offsets)) {
+        try (Source source =
+                TestSource.of(tail().withRotatedFiles(List.of("app.log.*"))).open(out)) {
             read(source);
             rename("app.log", "app.log.1");
             write("B");

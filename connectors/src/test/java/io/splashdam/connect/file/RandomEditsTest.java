@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.connector.InputReview;
-import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -81,8 +82,9 @@ class RandomEditsTest {
             add(new ModelFile());
         }
 
-        DataFiles files() {
-            return DataFiles.mirror(directory).as(new JsonLines("k")).once();
+        TestSource files() {
+            return TestSource.of(DataFiles.mirror(directory).as(new JsonLines("k")))
+                    .once();
         }
 
         abstract void step() throws IOException;
@@ -165,8 +167,8 @@ class RandomEditsTest {
         }
 
         /** Returns true if the source has reached its end, and false if it was killed. */
-        boolean runUntilKilled(DataFiles files) throws IOException {
-            try (Source source = files.open(offsets)) {
+        boolean runUntilKilled(TestSource files) throws IOException {
+            try (Polled source = TestSource.of(files).open(offsets)) {
                 while (!source.isExhausted()) {
                     CollectingOutput output = new CollectingOutput();
                     output.offsets.putAll(offsets);
@@ -202,12 +204,14 @@ class RandomEditsTest {
         void step() throws IOException {
             changeFiles();
             restoreRenamedFiles();
-            InputReview review = files().review(offsets).orElseThrow();
+            InputReview review = TestSource.of(files()).review(offsets);
             boolean isEdited = present.values().stream().anyMatch(ModelFile::isEdited);
             boolean hasLoss = deleted.stream().anyMatch(file -> !file.read.isEmpty() && !acceptedLosses.contains(file));
             assertThat(!review.edits().isEmpty()).as(name).isEqualTo(isEdited || hasLoss);
             if (isEdited || hasLoss) {
-                assertThatThrownBy(() -> files().open(offsets).close()).as(name).hasMessageContaining("recalculate");
+                assertThatThrownBy(() -> TestSource.of(files()).open(offsets).close())
+                        .as(name)
+                        .hasMessageContaining("recalculate");
                 answerEdit();
             } else if (runUntilKilled(files())) {
                 present.values().forEach(file -> assertThat(file.read).as(name).isEqualTo(file.lines));
@@ -228,12 +232,12 @@ class RandomEditsTest {
 
         private void answerEdit() throws IOException {
             if (random.nextBoolean()) {
-                offsets = files().review(offsets).orElseThrow().offsets();
+                offsets = TestSource.of(files()).review(offsets).offsets();
                 present.values().forEach(file -> file.read.clear());
                 deleted.forEach(file -> file.read.clear());
                 return;
             }
-            offsets = files().accept(offsets);
+            offsets = TestSource.of(files()).accept(offsets);
             acceptedLosses.clear();
             acceptedLosses.addAll(deleted);
             present.values().stream().filter(ModelFile::isEdited).forEach(file -> {
@@ -272,8 +276,8 @@ class RandomEditsTest {
         }
 
         @Override
-        DataFiles files() {
-            return super.files().asTable();
+        TestSource files() {
+            return TestSource.of(super.files()).asTable();
         }
 
         @Override
@@ -292,7 +296,7 @@ class RandomEditsTest {
             changeFiles();
             boolean differs = baseline != null && !baseline.equals(lines());
             hasChanged |= differs;
-            InputReview review = files().review(offsets).orElseThrow();
+            InputReview review = TestSource.of(files()).review(offsets);
             assertThat(review.edits()).as(name).isEmpty();
             assertThat(review.obstacles()).as(name).isEmpty();
             if (differs || hasPassedOnChange) {
@@ -301,7 +305,7 @@ class RandomEditsTest {
                 assertThat(review.revisions()).as(name).isEmpty();
             }
             if (baseline != null && random.nextInt(3) == 0) {
-                offsets = files().accept(offsets);
+                offsets = TestSource.of(files()).accept(offsets);
                 baseline = lines();
                 hasChanged = false;
                 hasPassedOnChange = false;

@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.connector.InputReview;
-import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,10 +88,10 @@ class RandomFeedTest {
             this.hasKey = seed % 2 == 0;
         }
 
-        private DataFiles feed() {
-            return DataFiles.feed(file)
-                    .as(new JsonLines(hasKey ? "id" : null))
-                    .withClock(() -> Instant.ofEpochMilli(days.size() * DAY_MS))
+        private TestSource feed() {
+            return TestSource.of(DataFiles.feed(file)
+                            .as(new JsonLines(hasKey ? "id" : null))
+                            .withClock(() -> Instant.ofEpochMilli(days.size() * DAY_MS)))
                     .withHistory(this::readTopic)
                     .once();
         }
@@ -172,21 +173,21 @@ class RandomFeedTest {
         }
 
         private void answerEdit(int corrected) throws IOException {
-            assertThat(feed().review(offsets).orElseThrow().edits())
+            assertThat(TestSource.of(feed()).review(offsets).edits())
                     .as(name)
                     .singleElement()
                     .asString()
                     .contains(expected.get(corrected), lines.get(corrected));
             assertThatThrownBy(this::runUntilEnd).as(name).hasMessageContaining("was edited");
             if (random.nextBoolean()) {
-                offsets = feed().accept(offsets);
+                offsets = TestSource.of(feed()).accept(offsets);
             } else {
                 reread(export());
             }
         }
 
         private void reread(List<String> export) throws IOException {
-            InputReview review = feed().review(offsets).orElseThrow();
+            InputReview review = TestSource.of(feed()).review(offsets);
             topic.removeIf(review.isReplaced());
             offsets = review.offsets();
             expected.replaceAll((id, line) -> export.contains(lines.get(id)) ? lines.get(id) : line);
@@ -207,7 +208,7 @@ class RandomFeedTest {
         }
 
         private void run() throws IOException {
-            assertThat(feed().review(offsets).orElseThrow().edits())
+            assertThat(TestSource.of(feed()).review(offsets).edits())
                     .as(name + ", night " + days.size())
                     .isEmpty();
             runUntilEnd();
@@ -221,7 +222,7 @@ class RandomFeedTest {
 
         /** Returns true if the source has reached its end, and false if it was killed. */
         private boolean runUntilKilled() throws IOException {
-            try (Source source = feed().open(offsets)) {
+            try (Polled source = TestSource.of(feed()).open(offsets)) {
                 while (!source.isExhausted()) {
                     CollectingOutput output = new CollectingOutput();
                     output.offsets.putAll(offsets);

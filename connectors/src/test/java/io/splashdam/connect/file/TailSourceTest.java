@@ -8,6 +8,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
@@ -56,7 +58,7 @@ class TailSourceTest {
     }
 
     private void reopenAndRead() throws IOException {
-        try (Source source = tail().open(out.offsets)) {
+        try (Polled source = TestSource.of(tail()).open(out)) {
             read(source);
         }
     }
@@ -105,7 +107,7 @@ class TailSourceTest {
     @Test
     void aFileThatIsReadOnceEndsWithItsLastLine() throws IOException {
         append("one\ntwo");
-        try (Source source = tail().once().open(out.offsets)) {
+        try (Polled source = TestSource.of(tail()).once().open(out)) {
             source.poll(out, 1 << 20);
             assertThat(source.isExhausted()).isTrue();
         }
@@ -126,7 +128,7 @@ class TailSourceTest {
     }
 
     private void readOnce() throws IOException {
-        try (Source source = tail().once().open(out.offsets)) {
+        try (Polled source = TestSource.of(tail()).once().open(out)) {
             for (int i = 0; i < 10 && !source.isExhausted(); i++) {
                 source.poll(out, 1 << 20);
                 nowMs += 600;
@@ -137,14 +139,14 @@ class TailSourceTest {
 
     @Test
     void aMissingFileIsNamedWhenItIsToBeReadOnce() {
-        assertThatThrownBy(() -> tail().once().open(out.offsets))
+        assertThatThrownBy(() -> TestSource.of(tail()).once().open(out))
                 .isInstanceOf(IOException.class)
                 .hasMessage("there is no file " + file() + "; name one that can be read");
     }
 
     @Test
     void aFileThatIsNotThereYetIsWaitedFor() throws IOException {
-        try (Source source = tail().open(out.offsets)) {
+        try (Polled source = TestSource.of(tail()).open(out)) {
             read(source);
             append("one\n");
             read(source);
@@ -155,7 +157,7 @@ class TailSourceTest {
     @Test
     void aRenamedFileIsReadToItsEndWithItsLastLine() throws IOException {
         append("one\n");
-        try (Source source = tail().open(out.offsets)) {
+        try (Polled source = TestSource.of(tail()).open(out)) {
             read(source);
             append("two\nlast");
             Files.move(file(), directory.resolve("log.1"));
@@ -195,7 +197,7 @@ class TailSourceTest {
     @Test
     void aFileThatIsCutIsReadFromItsBeginning() throws IOException {
         append("a line that is long enough\n");
-        try (Source source = tail().open(out.offsets)) {
+        try (Polled source = TestSource.of(tail()).open(out)) {
             read(source);
             Files.writeString(file(), "");
             read(source);
@@ -219,7 +221,7 @@ class TailSourceTest {
     @Test
     void aQuoteThatIsNeverClosedCostsOneLine() throws IOException {
         append("id,name\n1,\"Ann\n" + "2,Bob\n".repeat(400));
-        try (Source source = tail().as(CsvLines.of("id")).once().open(out.offsets)) {
+        try (Polled source = TestSource.of(tail().as(CsvLines.of("id"))).once().open(out)) {
             read(source);
         }
         assertThat(out.values).hasSize(400);
@@ -229,11 +231,11 @@ class TailSourceTest {
     @Test
     void aTableGoesOnWithItsHeader() throws IOException {
         append("id,name\n1,Ann\n");
-        try (Source source = tail().as(CsvLines.of("id")).open(out.offsets)) {
+        try (Polled source = TestSource.of(tail().as(CsvLines.of("id"))).open(out)) {
             read(source);
         }
         append("2,Bob\nbroken\n");
-        try (Source source = tail().as(CsvLines.of("id")).open(out.offsets)) {
+        try (Polled source = TestSource.of(tail().as(CsvLines.of("id"))).open(out)) {
             read(source);
         }
         assertThat(out.values).containsExactly("{\"id\":\"1\",\"name\":\"Ann\"}", "{\"id\":\"2\",\"name\":\"Bob\"}");
@@ -267,7 +269,7 @@ class TailSourceTest {
     }
 
     private void readTable() throws IOException {
-        try (Source source = tail().as(CsvLines.of("id")).open(out.offsets)) {
+        try (Polled source = TestSource.of(tail().as(CsvLines.of("id"))).open(out)) {
             read(source);
         }
     }
@@ -286,7 +288,7 @@ class TailSourceTest {
         CollectingOutput got = new CollectingOutput();
         List<String> wrote = new ArrayList<>(List.of("begin"));
         Files.writeString(tail.path(), "begin\n");
-        Source source = tail.open(got.offsets);
+        Polled source = TestSource.of(tail).open(got);
         // The source skips files that were rotated before its first poll.
         source.poll(got, 1);
         int rotations = 0;
@@ -303,7 +305,7 @@ class TailSourceTest {
                 }
                 case 3 -> {
                     source.close();
-                    source = tail.open(got.offsets);
+                    source = TestSource.of(tail).open(got);
                 }
                 default -> {
                     if (Files.exists(tail.path()) && random.nextInt(3) == 0) {

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,8 +46,7 @@ class UploadTest {
                 .movingTo(directory.resolve("done"))
                 .as(new WholeFiles())
                 .withSettleMs(SETTLE_MS)
-                .withClock(() -> Instant.ofEpochMilli(nowMs))
-                .withHistory(out);
+                .withClock(() -> Instant.ofEpochMilli(nowMs));
     }
 
     private DataFiles lines() {
@@ -67,15 +69,15 @@ class UploadTest {
         }
     }
 
-    private void openAndRead(DataFiles watch, long ms) throws IOException {
-        try (Source source = watch.open(out.offsets)) {
+    private void openAndRead(SourceConnector watch, long ms) throws IOException {
+        try (Polled source = TestSource.of(watch).open(out)) {
             read(source, ms);
         }
     }
 
     @Test
     void aFileIsReadWhenItHasStoppedGrowing() throws IOException {
-        try (Source source = lines().open(out.offsets)) {
+        try (Polled source = TestSource.of(lines()).open(out)) {
             for (int i = 0; i < 10; i++) {
                 append("a", "line " + i + "\n");
                 read(source, SETTLE_MS - 200);
@@ -90,7 +92,7 @@ class UploadTest {
     void modificationTimesAreNotComparedWithTheClock() throws IOException {
         FileTime longAgo = FileTime.fromMillis(1_000_000_000_000L);
         FileTime future = FileTime.fromMillis(4_000_000_000_000L);
-        try (Source source = lines().open(out.offsets)) {
+        try (Polled source = TestSource.of(lines()).open(out)) {
             for (int i = 0; i < 5; i++) {
                 append("past", "past " + i + "\n");
                 Files.setLastModifiedTime(directory.resolve("past"), longAgo);
@@ -107,7 +109,7 @@ class UploadTest {
     @Test
     void theRestOfAnUploadThatPausedIsReadAfterTheFileWasMoved() throws IOException {
         Path file = directory.resolve("a");
-        try (Source source = lines().open(out.offsets);
+        try (Polled source = TestSource.of(lines()).open(out);
                 OutputStream upload = Files.newOutputStream(file)) {
             upload.write("one\ntwo\n".getBytes(StandardCharsets.UTF_8));
             read(source, 3 * SETTLE_MS);
@@ -123,7 +125,7 @@ class UploadTest {
 
     @Test
     void aWholeFileThatWasIncompleteIsSentAgain() throws IOException {
-        try (Source source = files().open(out.offsets);
+        try (Polled source = TestSource.of(files()).open(out);
                 OutputStream upload = Files.newOutputStream(directory.resolve("a"))) {
             upload.write("half".getBytes(StandardCharsets.UTF_8));
             read(source, 3 * SETTLE_MS);
@@ -137,7 +139,7 @@ class UploadTest {
     @Test
     void whatIsWrittenBetweenReadingAndMovingIsRead() throws IOException {
         append("a", "one\n");
-        try (Source source = lines().open(out.offsets)) {
+        try (Polled source = TestSource.of(lines()).open(out)) {
             source.poll(out, 1 << 20);
             nowMs += SETTLE_MS;
             source.poll(out, 1 << 20);
@@ -154,7 +156,7 @@ class UploadTest {
     @Test
     void theSameNameWithOtherContentIsAnotherFile() throws IOException {
         append("a", "one\n");
-        try (Source source = lines().open(out.offsets)) {
+        try (Polled source = TestSource.of(lines()).open(out)) {
             read(source, 3 * SETTLE_MS);
             append("a", "one\n");
             read(source, 3 * SETTLE_MS);
@@ -172,7 +174,7 @@ class UploadTest {
     @Test
     void aFileThatIsTouchedWhileItIsReadIsNotReadTwice() throws IOException {
         append("a", "one\ntwo\nthree\n");
-        try (Source source = lines().open(out.offsets)) {
+        try (Polled source = TestSource.of(lines()).open(out)) {
             source.poll(out, 1 << 20);
             nowMs += SETTLE_MS;
             source.poll(out, 1);
@@ -186,7 +188,7 @@ class UploadTest {
     @Test
     void aFileThatIsOverwrittenWhileItIsReadIsReadAgain() throws IOException {
         append("a", ("old " + "x".repeat(100) + "\n").repeat(5000));
-        try (Source source = lines().open(out.offsets)) {
+        try (Polled source = TestSource.of(lines()).open(out)) {
             source.poll(out, 1 << 20);
             nowMs += SETTLE_MS;
             source.poll(out, 1);
@@ -255,13 +257,13 @@ class UploadTest {
     void aFileIsMovedAfterTheCommitAlsoIfTheProcessIsKilledBefore() throws IOException {
         append("b.eml", "second");
         append("a.eml", "first\nwith lines");
-        try (Source source = files().once().open(out.offsets)) {
+        try (Polled source = TestSource.of(files()).once().open(out)) {
             source.poll(out, 1 << 20);
             assertThat(source.isExhausted()).isTrue();
         }
         assertThat(directory.resolve("a.eml")).exists();
 
-        openAndRead(files().once(), 300);
+        openAndRead(TestSource.of(files()).once(), 300);
 
         assertThat(out.keys).containsExactly("a.eml", "b.eml");
         assertThat(out.values).containsExactly("first\nwith lines", "second");
@@ -273,7 +275,7 @@ class UploadTest {
     void theSameFileArrivesAgainAfterAKillThatFollowedTheMove() throws IOException {
         for (int i = 0; i < 3; i++) {
             append("a", "one");
-            openAndRead(lines().once(), 100);
+            openAndRead(TestSource.of(lines()).once(), 100);
         }
 
         assertThat(out.values).containsExactly("one", "one", "one");
@@ -313,10 +315,10 @@ class UploadTest {
     @Test
     void aNewReadingKeepsTheRecordsOfMovedFiles() throws IOException {
         append("a", "one\n");
-        openAndRead(lines().once(), 300);
+        openAndRead(TestSource.of(lines()).once(), 300);
 
         assertThat(out.records)
-                .noneMatch(lines().review(out.offsets).orElseThrow().isReplaced());
+                .noneMatch(TestSource.of(lines()).review(out.offsets).isReplaced());
     }
 
     @Test
@@ -338,7 +340,7 @@ class UploadTest {
         CollectingOutput got = new CollectingOutput();
         Map<String, OutputStream> uploads = new HashMap<>();
         Map<String, List<String>> written = new HashMap<>();
-        Source source = watch.open(got.offsets);
+        Polled source = TestSource.of(watch).open(got);
         for (int step = 0; step < 200; step++) {
             String name = "file-" + random.nextInt(6);
             switch (random.nextInt(4)) {
@@ -361,7 +363,7 @@ class UploadTest {
                 default -> {
                     if (random.nextInt(3) == 0) {
                         source.close();
-                        source = watch.open(got.offsets);
+                        source = TestSource.of(watch).open(got);
                     }
                 }
             }

@@ -210,19 +210,12 @@ class HttpSourceIT {
 
     /** Returns a source that reads nothing until the flag is set. */
     private static SourceConnector gated(SourceConnector connector, AtomicBoolean isOpen) {
-        return committed -> {
-            Source source = connector.open(committed);
+        return context -> {
+            Source source = connector.open(context);
             return new Source() {
                 @Override
-                public void poll(SourceOutput output, long maxBytes) throws IOException {
-                    if (isOpen.get()) {
-                        source.poll(output, maxBytes);
-                    }
-                }
-
-                @Override
-                public boolean hasBacklog() {
-                    return !isOpen.get() || source.hasBacklog();
+                public boolean poll(SourceOutput output, long maxBytes) throws IOException {
+                    return !isOpen.get() || source.poll(output, maxBytes);
                 }
 
                 @Override

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class Delivery {
     /** Reads a table once, in small polls. Returns the keys and values of the new records in turns. */
     static List<String> read(JdbcTableSource source, CollectingOutput output) throws IOException {
         int before = output.keys.size();
-        try (Source open = source.once().open(Map.copyOf(output.offsets))) {
+        try (Polled open = TestSource.of(source).once().open(output)) {
             while (!open.isExhausted()) {
                 open.poll(output, 150);
             }

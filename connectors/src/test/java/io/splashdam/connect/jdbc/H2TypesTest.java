@@ -2,6 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.connect.TestSource;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.List;
@@ -62,7 +63,8 @@ class H2TypesTest {
         try (Connection connection = DriverManager.getConnection(URL, "sa", "")) {
             for (String type : List.of("INT ARRAY", "ROW(A INT)", "JAVA_OBJECT")) {
                 Tables.execute(connection, "DROP TABLE IF EXISTS bad", "CREATE TABLE bad (id INT, c " + type + ")");
-                assertThatThrownBy(() -> JdbcSource.of(database, "bad", "id").open(Map.of()))
+                assertThatThrownBy(() -> TestSource.of(JdbcSource.of(database, "bad", "id"))
+                                .open(Map.of()))
                         .hasMessageContaining("of the column C cannot be converted to JSON and back");
                 assertThatThrownBy(() -> Delivery.open(JdbcSink.into(database, "bad", List.of("id", "c"))))
                         .hasMessageContaining("of the column C cannot be converted to JSON and back");

@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -189,7 +190,7 @@ abstract class JdbcContract {
     // ---------------------------------------------------------------- source
 
     private CollectingOutput readAll(JdbcSource source, CollectingOutput into) throws IOException {
-        try (Source open = source.open(into.offsets)) {
+        try (Polled open = TestSource.of(source).once().open(into)) {
             for (int i = 0; i < 100 && !open.isExhausted(); i++) {
                 open.poll(into, 60);
             }
@@ -206,7 +207,7 @@ abstract class JdbcContract {
         for (int i = 1; i <= 10; i++) {
             Tables.execute(connection, "INSERT INTO orders VALUES (" + i + ", 'w" + i + "', " + i + "5)");
         }
-        JdbcSource source = JdbcSource.of(database(), "orders", "id").once();
+        JdbcSource source = JdbcSource.of(database(), "orders", "id");
         CollectingOutput out = readAll(source, new CollectingOutput());
         assertThat(out.keys).containsExactly("1", "2", "3", "4", "5", "6", "7", "8", "9", "10");
         assertThat(out.values.get(0).toLowerCase(Locale.ROOT)).isEqualTo("{\"id\":1,\"who\":\"w1\",\"amount\":15}");
@@ -231,9 +232,7 @@ abstract class JdbcContract {
                     "CREATE TABLE orders (id BIGINT PRIMARY KEY, who VARCHAR(9), changed " + type + ")",
                     "INSERT INTO orders VALUES (1, 'a', '2026-01-01 00:00:00.000001'), (2, 'b', '2026-01-01"
                             + " 00:00:00.000001')");
-            JdbcSource source = JdbcSource.of(database(), "orders", "id")
-                    .withTimestamp("changed", Duration.ZERO)
-                    .once();
+            JdbcSource source = JdbcSource.of(database(), "orders", "id").withTimestamp("changed", Duration.ZERO);
             CollectingOutput out = readAll(source, new CollectingOutput());
             assertThat(out.keys).as(type).containsExactly("1", "2");
             Tables.execute(
@@ -242,7 +241,7 @@ abstract class JdbcContract {
             assertThat(out.keys).as(type).containsExactly("1", "2", "1");
             Tables.execute(connection, "UPDATE orders SET changed = CURRENT_TIMESTAMP");
             CollectingOutput late =
-                    readAll(source.withTimestamp("changed", Duration.ofHours(1)).once(), new CollectingOutput());
+                    readAll(source.withTimestamp("changed", Duration.ofHours(1)), new CollectingOutput());
             assertThat(late.values).as(type).isEmpty();
         }
     }
@@ -259,9 +258,9 @@ abstract class JdbcContract {
         Tables.execute(connection, "INSERT INTO orders VALUES (NULL, '2026-01-01 00:00:00'), (8, NULL)");
         JdbcSource two =
                 // Reads two rows per query.
-                new JdbcSource(database(), "orders", "id", "changed", null, Duration.ZERO, 2, true);
+                new JdbcSource(database(), "orders", "id", "changed", null, Duration.ZERO, 2);
         assertThat(readAll(two, new CollectingOutput()).keys).containsExactly("1", "2", "3", "7", "9");
-        JdbcSource newRows = new JdbcSource(database(), "orders", "id", null, null, Duration.ZERO, 2, true);
+        JdbcSource newRows = new JdbcSource(database(), "orders", "id", null, null, Duration.ZERO, 2);
         assertThat(readAll(newRows, new CollectingOutput()).keys).containsExactly("1", "2", "3", "7", "8", "9");
     }
 
@@ -273,7 +272,7 @@ abstract class JdbcContract {
                 "CREATE TABLE orders (id INT, who VARCHAR(9))",
                 "INSERT INTO orders VALUES (1, 'a'), (2, 'b'), (3, NULL)");
         String query = "(SELECT id, id * 2 AS twice, who || '!' AS who FROM orders WHERE id > 1) q";
-        CollectingOutput read = readAll(JdbcSource.of(database(), query, "id").once(), new CollectingOutput());
+        CollectingOutput read = readAll(JdbcSource.of(database(), query, "id"), new CollectingOutput());
         assertThat(read.values)
                 .extracting(value -> value.toLowerCase(Locale.ROOT))
                 .containsExactly("{\"id\":2,\"twice\":4,\"who\":\"b!\"}", "{\"id\":3,\"twice\":6,\"who\":null}");
@@ -287,7 +286,7 @@ abstract class JdbcContract {
                 "CREATE TABLE orders (other INT, id INT, who VARCHAR(9))",
                 "INSERT INTO orders VALUES (100, 1, 'a')");
         CollectingOutput read = new CollectingOutput();
-        Source source = JdbcSource.of(database(), "orders", "id").open(read.offsets);
+        Polled source = TestSource.of(JdbcSource.of(database(), "orders", "id")).open(read);
         for (String change :
                 List.of("SELECT 1", "ALTER TABLE orders ADD COLUMN age INT", "ALTER TABLE orders DROP COLUMN other")) {
             Tables.execute(connection, change, "INSERT INTO orders (id, who) SELECT MAX(id) + 1, 'b' FROM orders");
@@ -297,7 +296,8 @@ abstract class JdbcContract {
                 } catch (RetriableFailure e) {
                     assertThat(e).hasMessage("orders: the columns of the table have changed");
                     source.close();
-                    source = JdbcSource.of(database(), "orders", "id").open(read.offsets);
+                    source = TestSource.of(JdbcSource.of(database(), "orders", "id"))
+                            .open(read);
                 }
             }
         }
@@ -331,16 +331,9 @@ abstract class JdbcContract {
         Tables.execute(connection, "INSERT INTO prices (item) VALUES ('a')");
         AtomicLong nowMs = new AtomicLong();
         var source = new JdbcTableSource(
-                database(),
-                "prices",
-                List.of(),
-                Duration.ofSeconds(5),
-                2,
-                false,
-                false,
-                () -> Instant.ofEpochMilli(nowMs.get()));
+                database(), "prices", List.of(), Duration.ofSeconds(5), 2, () -> Instant.ofEpochMilli(nowMs.get()));
         CollectingOutput read = new CollectingOutput();
-        try (Source open = source.open(Map.of())) {
+        try (Polled open = TestSource.of(source).open(Map.of())) {
             open.poll(read, 1000);
             Tables.execute(connection, "UPDATE prices SET item = 'b'");
             nowMs.set(4_999);
@@ -374,9 +367,11 @@ abstract class JdbcContract {
         assertThatThrownBy(() -> Delivery.read(
                         JdbcTableSource.of(database(), "(SELECT item FROM prices) q"), new CollectingOutput()))
                 .hasMessageContaining("has no primary key; set key");
-        assertThatThrownBy(() -> JdbcSource.of(database(), "prices", "amount").open(read.offsets))
+        assertThatThrownBy(() -> TestSource.of(JdbcSource.of(database(), "prices", "amount"))
+                        .open(read))
                 .hasMessageContaining("another configuration");
-        assertThatThrownBy(() -> source.open(Map.of("prices", "id 7"))).hasMessageContaining("another configuration");
+        assertThatThrownBy(() -> TestSource.of(source).open(Map.of("prices", "id 7")))
+                .hasMessageContaining("another configuration");
     }
 
     /** The source is interrupted between any two polls, while the table changes. */
@@ -399,7 +394,7 @@ abstract class JdbcContract {
                         connection,
                         "INSERT INTO stock VALUES (" + shop + ", 'i\"" + item + "', " + random.nextInt(2) + ")");
             }
-            try (Source open = source.open(Map.copyOf(read.offsets))) {
+            try (Polled open = TestSource.of(source).open(read)) {
                 for (int polls = random.nextInt(4); polls > 0; polls--) {
                     open.poll(read, 1);
                 }
@@ -572,8 +567,7 @@ abstract class JdbcContract {
                         "CREATE TABLE \"" + created + "\" (" + columns + ")");
             }
             Tables.execute(connection, "INSERT INTO \"" + table + "\" VALUES (1, 2, 3, 4, 5, 6, 7)");
-            CollectingOutput read =
-                    readAll(JdbcSource.of(database(), table, "id").once(), new CollectingOutput());
+            CollectingOutput read = readAll(JdbcSource.of(database(), table, "id"), new CollectingOutput());
             assertThat(read.values)
                     .containsExactly("{\"Id\":1,\"user\":2,\"order\":3,\"two words\":4,\"say \\\"x\\\"\":5,"
                             + "\"d.e\":6,\"ümlaut\":7}");
@@ -741,7 +735,7 @@ abstract class JdbcContract {
         sources.add(JdbcSource.of(database(), "orders", "id"));
         sources.add(JdbcSource.of(database(), "orders", "id").withTimestamp("changed", Duration.ZERO));
         for (JdbcSource source : sources) {
-            assertThatThrownBy(() -> source.open(Map.of("orders", "byte 7 of what")))
+            assertThatThrownBy(() -> TestSource.of(source).open(Map.of("orders", "byte 7 of what")))
                     .hasMessageContaining("was written with another configuration of the columns");
         }
     }

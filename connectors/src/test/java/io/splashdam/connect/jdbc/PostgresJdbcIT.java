@@ -5,11 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import java.io.IOException;
@@ -106,7 +107,7 @@ class PostgresJdbcIT extends JdbcContract {
             CollectingOutput read = new CollectingOutput();
             Delivery.read(table, read);
             Tables.execute(connection, "UPDATE prices SET item = item || 2 WHERE item < 'c'");
-            try (Source source = table.once().open(read.offsets)) {
+            try (Polled source = TestSource.of(table).once().open(read)) {
                 source.poll(read, 1);
                 Tables.execute(connection, "UPDATE prices SET item = 'c2' WHERE item = 'c'");
                 while (!source.isExhausted()) {
@@ -126,8 +127,9 @@ class PostgresJdbcIT extends JdbcContract {
                     quick, "DROP TABLE IF EXISTS overlapping", "CREATE TABLE overlapping (id SERIAL PRIMARY KEY)");
             String insert = "INSERT INTO overlapping DEFAULT VALUES";
             CollectingOutput read = new CollectingOutput();
-            try (Source source =
-                    JdbcSource.of(database(), "overlapping", "id").once().open(read.offsets)) {
+            try (Polled source = TestSource.of(JdbcSource.of(database(), "overlapping", "id"))
+                    .once()
+                    .open(read)) {
                 Tables.execute(slow, "BEGIN", insert);
                 Tables.execute(quick, insert);
                 source.poll(read, 1000);
@@ -148,9 +150,7 @@ class PostgresJdbcIT extends JdbcContract {
      */
     @Test
     void theTimeZoneOfTheRowsDecidesWhichAreReadYet() throws Exception {
-        JdbcSource source = JdbcSource.of(database(), "orders", "id")
-                .withTimestamp("changed", Duration.ofMinutes(30))
-                .once();
+        JdbcSource source = JdbcSource.of(database(), "orders", "id").withTimestamp("changed", Duration.ofMinutes(30));
         for (String zone : List.of("Asia/Tokyo", "America/New_York")) {
             try (Connection writer = connect()) {
                 Tables.execute(
@@ -161,7 +161,7 @@ class PostgresJdbcIT extends JdbcContract {
                         "INSERT INTO orders VALUES (1, LOCALTIMESTAMP - INTERVAL '1 hour'), (2, LOCALTIMESTAMP)");
             }
             CollectingOutput read = new CollectingOutput();
-            try (Source open = source.inTimeZone(ZoneId.of(zone)).open(Map.of())) {
+            try (Polled open = TestSource.of(source.inTimeZone(ZoneId.of(zone))).open(Map.of())) {
                 open.poll(read, 1000);
             }
             assertThat(read.keys).as(zone).containsExactly("1");

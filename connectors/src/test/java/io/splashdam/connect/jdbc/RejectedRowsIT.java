@@ -226,15 +226,16 @@ class RejectedRowsIT {
         try (Splashdam splashdam = Splashdam.inMemory();
                 ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
             splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
-            SourceConnector lines = committed -> new Source() {
+            SourceConnector lines = context -> new Source() {
                 private boolean isDone;
 
                 @Override
-                public void poll(SourceOutput output, long maxBytes) {
+                public boolean poll(SourceOutput output, long maxBytes) {
                     for (String value : isDone ? new String[0] : withBad("{\"id\":3,\"name\":\"c\"}")) {
                         output.add("", SourceRecord.of(null, value.getBytes(StandardCharsets.UTF_8)));
                     }
                     isDone = true;
+                    return false;
                 }
 
                 @Override

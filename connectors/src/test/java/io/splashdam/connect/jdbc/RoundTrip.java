@@ -3,7 +3,8 @@ package io.splashdam.connect.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.CollectingOutput;
-import io.splashdam.pipeline.connector.Source;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -39,8 +40,9 @@ final class RoundTrip {
         try {
             TimeZone.setDefault(TimeZone.getTimeZone("America/New_York"));
             CollectingOutput read = new CollectingOutput();
-            try (Source source =
-                    JdbcSource.of(database, "types_in", "id").once().open(read.offsets)) {
+            try (Polled source = TestSource.of(JdbcSource.of(database, "types_in", "id"))
+                    .once()
+                    .open(read)) {
                 while (!source.isExhausted()) {
                     source.poll(read, 1 << 20);
                 }

@@ -3,6 +3,7 @@ package io.splashdam.connect.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
 import io.splashdam.pipeline.connector.Source;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -64,9 +65,9 @@ class SqliteTypesTest {
                     "CREATE TABLE odd (id INTEGER, t TEXT, b BLOB)",
                     "INSERT INTO odd VALUES (1, x'01', NULL), (2, NULL, '\\x01'), (3, 'a', x'01')");
             CollectingOutput read = new CollectingOutput();
-            try (Source source = JdbcSource.of(Database.at(url(), "", ""), "odd", "id")
+            try (Source source = TestSource.of(JdbcSource.of(Database.at(url(), "", ""), "odd", "id"))
                     .once()
-                    .open(read.offsets)) {
+                    .open(read)) {
                 source.poll(read, 1 << 20);
             }
             assertThat(read.values).containsExactly("{\"id\":3,\"t\":\"a\",\"b\":\"\\\\x01\"}");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.InterceptedFileSystem;
+import io.splashdam.connect.TestSource;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
@@ -75,7 +76,7 @@ class RandomRotationsTest {
         }
 
         void follow() throws IOException {
-            Source source = tail.open(committed);
+            Source source = TestSource.of(tail).open(committed);
             source.poll(out, 1);
             commit();
             isWriting = true;
@@ -89,7 +90,7 @@ class RandomRotationsTest {
                     source.close();
                     out = new CollectingOutput();
                     out.offsets.putAll(committed);
-                    source = tail.open(committed);
+                    source = TestSource.of(tail).open(committed);
                 } else {
                     source.poll(out, 1 + random.nextInt(random.nextBoolean() ? 3000 : 300_000));
                     nowMs += random.nextInt(random.nextInt(30) == 0 ? 100_000 : 150);

@@ -71,7 +71,7 @@ class ExistingTablesIT {
     private <T> List<T> read(Database database, String table, Class<T> type) throws InterruptedException {
         List<T> rows = new CopyOnWriteArrayList<>();
         run(pipeline("read")
-                .source("in", JdbcTableSource.of(database, table).once())
+                .source("in", JdbcTableSource.of(database, table))
                 .application(
                         "collect",
                         builder -> builder.stream("in", Consumed.of(type)).foreach((key, row) -> rows.add(row))));

@@ -86,22 +86,21 @@ abstract class LoadFixture {
 
     /** Returns a source that commits its first records in a load, and continues that load only when it may end. */
     static SourceConnector unfinished(SourceConnector connector, AtomicBoolean mayEnd) {
-        return committed -> {
-            Source source = connector.open(committed);
+        return context -> {
+            Source source = connector.open(context);
             return new Source() {
                 private boolean hasPolled;
 
                 @Override
-                public void poll(SourceOutput output, long maxBytes) throws IOException {
-                    if (!hasPolled || mayEnd.get()) {
+                public boolean poll(SourceOutput output, long maxBytes) throws IOException {
+                    if (mayEnd.get()) {
+                        return source.poll(output, maxBytes);
+                    }
+                    if (!hasPolled) {
                         source.poll(output, maxBytes);
                     }
                     hasPolled = true;
-                }
-
-                @Override
-                public boolean hasBacklog() {
-                    return !mayEnd.get() || source.hasBacklog();
+                    return true;
                 }
 
                 @Override

@@ -238,42 +238,19 @@ class LoadInTwoProcessesIT extends LoadFixture {
 
     /** Returns a source that has a backlog, but delivers nothing until it is opened. */
     private static SourceConnector gated(SourceConnector connector, AtomicBoolean isOpen) {
-        return new SourceConnector() {
-            @Override
-            public SourceConnector once() {
-                return gated(connector.once(), isOpen);
-            }
+        return context -> {
+            Source source = connector.open(context);
+            return new Source() {
+                @Override
+                public boolean poll(SourceOutput output, long maxBytes) throws IOException {
+                    return !isOpen.get() || source.poll(output, maxBytes);
+                }
 
-            @Override
-            public Source open(Map<String, String> committed) throws IOException {
-                Source source = connector.open(committed);
-                return new Source() {
-                    private boolean hasPolled;
-
-                    @Override
-                    public void poll(SourceOutput output, long maxBytes) throws IOException {
-                        hasPolled = isOpen.get();
-                        if (hasPolled) {
-                            source.poll(output, maxBytes);
-                        }
-                    }
-
-                    @Override
-                    public boolean hasBacklog() {
-                        return !hasPolled || source.hasBacklog();
-                    }
-
-                    @Override
-                    public boolean isExhausted() {
-                        return source.isExhausted();
-                    }
-
-                    @Override
-                    public void close() throws IOException {
-                        source.close();
-                    }
-                };
-            }
+                @Override
+                public void close() throws IOException {
+                    source.close();
+                }
+            };
         };
     }
 }

@@ -103,7 +103,7 @@ class PipelineConnectorsIT {
                 "source.in.type=fil;source.in.topic=t | source.in.type=fil: expected files, log, jdbc, topic or http",
                 "source.in.type=log;source.in.topic=t;source.in.path=p;source.in.paht=q | source.in.paht is not a"
                         + " known setting; expected one of charset, csv.separator, format, key, max.record.bytes,"
-                        + " once, path,"
+                        + " path,"
                         + " rotated.files, rotation.wait.ms, topic, type",
                 "source.in.type=log;source.in.topic=t;source.in.path=p;source.in.once=yes | source.in.once=yes:"
                         + " expected true or false",

@@ -136,7 +136,8 @@ class PipelineLoadIT extends LoadFixture {
         Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n1,2,3,4\n");
         var plain = Consumed.of(Event.class);
         PipelineBuilder definition = Pipeline.builder("books")
-                .source("orders", LogFiles.of(orders).as(CsvLines.of("id")).once())
+                .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
+                .set("source.orders.once", true)
                 .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
                 .application(
                         "match",
@@ -165,16 +166,17 @@ class PipelineLoadIT extends LoadFixture {
     void endlessSourceInACycleOfGlobalTablesDoesNotBlockTheStart() throws Exception {
         Source endless = new Source() {
             @Override
-            public void poll(SourceOutput output, long maxBytes) {
+            public boolean poll(SourceOutput output, long maxBytes) {
                 LockSupport.parkNanos(1_000_000);
                 output.add("all", SourceRecord.of(new byte[] {'k'}, new byte[] {'{', '}'}));
+                return false;
             }
 
             @Override
             public void close() {}
         };
         var plain = Consumed.of(Event.class);
-        PipelineBuilder definition = Pipeline.builder("books").source("raw", committed -> endless);
+        PipelineBuilder definition = Pipeline.builder("books").source("raw", context -> endless);
         Map.of("left", "right", "right", "left")
                 .forEach((own, other) -> definition.application(
                         own,

@@ -84,7 +84,8 @@ class PipelineMonitoringIT {
                 .mapValues(count -> count.toString())
                 .to("out", Produced.with(Serdes.String(), Serdes.String()));
         var words = Pipeline.builder("words")
-                .source("lines", LogFiles.of(input).once())
+                .source("lines", LogFiles.of(input))
+                .set("source.lines.once", true)
                 .application("count", builder.build())
                 .sink("out", "out", FileSink.into(temp.resolve("out")))
                 .set("app.count.application.id", "words")

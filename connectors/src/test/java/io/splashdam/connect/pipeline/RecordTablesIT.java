@@ -10,6 +10,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.CollectingOutput;
+import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.jdbc.Database;
@@ -20,7 +22,6 @@ import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RunOptions;
-import io.splashdam.pipeline.connector.Source;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -72,7 +73,8 @@ class RecordTablesIT {
 
     private static List<String> read(Database database, String table) throws IOException {
         CollectingOutput output = new CollectingOutput();
-        try (Source source = JdbcTableSource.of(database, table).once().open(Map.of())) {
+        try (Polled source =
+                TestSource.of(JdbcTableSource.of(database, table)).once().open(Map.of())) {
             while (!source.isExhausted()) {
                 source.poll(output, 1 << 20);
             }

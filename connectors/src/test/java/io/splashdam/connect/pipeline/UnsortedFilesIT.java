@@ -364,27 +364,24 @@ class UnsortedFilesIT {
 
     /** Returns a source that is not polled while {@code stops} is true for the number of its commits. */
     private static SourceConnector untilCommit(SourceConnector connector, IntPredicate stops) {
-        return committed -> {
-            Source source = connector.open(committed);
+        return context -> {
+            Source source = connector.open(context);
             return new Source() {
                 private int commits;
+                private boolean hasBacklog = true;
 
                 @Override
-                public void poll(SourceOutput output, long maxBytes) throws IOException {
+                public boolean poll(SourceOutput output, long maxBytes) throws IOException {
                     if (!stops.test(commits)) {
-                        source.poll(output, maxBytes);
+                        hasBacklog = source.poll(output, maxBytes);
                     }
+                    return hasBacklog;
                 }
 
                 @Override
                 public void onCommitted() throws IOException {
                     commits++;
                     source.onCommitted();
-                }
-
-                @Override
-                public boolean hasBacklog() {
-                    return source.hasBacklog();
                 }
 
                 @Override

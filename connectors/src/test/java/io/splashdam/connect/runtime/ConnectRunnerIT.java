@@ -149,7 +149,7 @@ class ConnectRunnerIT {
         append("line\n");
         try (ConnectRunner first = new ConnectRunner("copy", firstLog);
                 ConnectRunner second = new ConnectRunner("copy", secondLog)) {
-            SourceConnector broken = committed -> {
+            SourceConnector broken = context -> {
                 throw new IOException("the disk has failed");
             };
             first.source("in", "lines", broken, settings());
@@ -180,7 +180,7 @@ class ConnectRunnerIT {
                 ConnectRunner second = new ConnectRunner("copy", secondLog);
                 ConnectRunner first = new ConnectRunner("copy", firstLog)) {
             var replaced = new CompletableFuture<Void>();
-            SourceConnector fenced = committed -> {
+            SourceConnector fenced = context -> {
                 opened.complete(null);
                 replaced.join();
                 throw new IOException("another instance has taken over");
@@ -242,13 +242,13 @@ class ConnectRunnerIT {
     void temporaryFailureIsRetriedAndLastingFailureStopsTheConnector() throws IOException {
         append("one\n");
         AtomicInteger attempts = new AtomicInteger();
-        SourceConnector shaky = committed -> {
+        SourceConnector shaky = context -> {
             if (attempts.incrementAndGet() <= 2) {
                 throw new RetriableFailure("the far side does not answer", null);
             }
-            return LogFiles.of(input).open(committed);
+            return LogFiles.of(input).open(context);
         };
-        SourceConnector dead = committed -> {
+        SourceConnector dead = context -> {
             throw new RetriableFailure("nobody is there", null);
         };
         try (ConnectRunner runner = new ConnectRunner("app", Embedded.on(splashdam))) {
@@ -289,8 +289,8 @@ class ConnectRunnerIT {
             runner.source(
                     "in",
                     "rows",
-                    LogFiles.of(input).as(new JsonLines(null)).once(),
-                    settings("errors.tolerance", "all", "errors.dead.letter.queue.topic.name", "dead"));
+                    LogFiles.of(input).as(new JsonLines(null)),
+                    settings("once", "true", "errors.tolerance", "all", "errors.dead.letter.queue.topic.name", "dead"));
             awaitState(runner, "in", ConnectorState.EXHAUSTED);
             assertThat(runner.status("in").rejected()).isEqualTo(1);
         }
@@ -303,11 +303,11 @@ class ConnectRunnerIT {
         append("one\n");
         LogClient logClient = Embedded.on(splashdam).unwrap(LogClient.class);
         Path output = temp.resolve("output");
-        SourceConnector twoLines = committed -> new io.splashdam.pipeline.connector.Source() {
-            private boolean isOver = !committed.isEmpty();
+        SourceConnector twoLines = context -> new io.splashdam.pipeline.connector.Source() {
+            private boolean isOver = !context.offsets().isEmpty();
 
             @Override
-            public void poll(io.splashdam.pipeline.connector.SourceOutput to, long maxBytes) {
+            public boolean poll(io.splashdam.pipeline.connector.SourceOutput to, long maxBytes) {
                 if (!isOver) {
                     to.add(
                             "p",
@@ -320,6 +320,7 @@ class ConnectRunnerIT {
                     to.setOffset("p", "over");
                     isOver = true;
                 }
+                return false;
             }
 
             @Override
@@ -369,7 +370,7 @@ class ConnectRunnerIT {
         for (String application : List.of("before", "after")) {
             try (ConnectRunner runner = new ConnectRunner(application, Embedded.on(splashdam))) {
                 if (application.equals("before")) {
-                    runner.source("in", "lines", LogFiles.of(input).once(), settings());
+                    runner.source("in", "lines", LogFiles.of(input), settings("once", "true"));
                     await().atMost(SOON).until(runner::isExhausted);
                 }
                 runner.sink("out", List.of("lines"), FileSink.into(output), settings());
@@ -416,12 +417,13 @@ class ConnectRunnerIT {
     @Test
     void aQuietConnectorSurvivesSeparateOutages() throws InterruptedException {
         AtomicInteger hours = new AtomicInteger();
-        SourceConnector quiet = committed -> new Source() {
+        SourceConnector quiet = context -> new Source() {
             @Override
-            public void poll(SourceOutput output, long maxBytes) throws IOException {
+            public boolean poll(SourceOutput output, long maxBytes) throws IOException {
                 if (hours.incrementAndGet() % 24 == 0) {
                     throw new RetriableFailure("the database restarts", null);
                 }
+                return false;
             }
 
             @Override
@@ -432,6 +434,7 @@ class ConnectRunnerIT {
                 "in",
                 "lines",
                 quiet,
+                false,
                 Embedded.on(splashdam).unwrap(LogClient.class),
                 settings("poll.interval.ms", "1"),
                 () -> Instant.now().plus(Duration.ofHours(hours.get())),

@@ -33,7 +33,7 @@ class OverwrittenFeedIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void twoRollingExportsDeliverEachRecordOnce(boolean isRemote) throws IOException {
-        DataFiles feed = DataFiles.feed(temp + "/*.csv").as(CsvLines.of("id")).once();
+        DataFiles feed = DataFiles.feed(temp + "/*.csv").as(CsvLines.of("id"));
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                 LogConnection connection =
                         isRemote ? KafkaCluster.at(splashdam.listen(0), Map.of()) : Embedded.on(splashdam)) {
@@ -42,7 +42,11 @@ class OverwrittenFeedIT {
                     Files.writeString(temp.resolve(shop + ".csv"), export(shop, 100 * night));
                 }
                 try (ConnectRunner runner = new ConnectRunner("app", connection)) {
-                    runner.source("in", "orders", feed, ConnectSettings.parse(Map.of("topic.partitions", "3")));
+                    runner.source(
+                            "in",
+                            "orders",
+                            feed,
+                            ConnectSettings.parse(Map.of("topic.partitions", "3", "once", "true")));
                     await().until(runner::isExhausted);
                     assertThat(runner.status("in").records()).isEqualTo(night == 0 ? 600 : 200);
                 }

@@ -169,7 +169,7 @@ class RecreatedTopicIT {
         }
         Files.writeString(file, "4\n", StandardOpenOption.APPEND);
         try (ConnectRunner runner = new ConnectRunner("app", embedded)) {
-            runner.source("lines", "in", LogFiles.of(file).once(), SETTINGS);
+            runner.source("lines", "in", LogFiles.of(file), SETTINGS.with(Map.of("once", "true")));
             await().until(runner::isExhausted);
         }
 

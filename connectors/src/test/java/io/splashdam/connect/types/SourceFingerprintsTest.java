@@ -2,8 +2,8 @@ package io.splashdam.connect.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.connect.TestSource;
 import io.splashdam.connect.file.DataFiles;
-import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
@@ -20,7 +20,7 @@ class SourceFingerprintsTest {
     /** Pipelines store these texts. Another text would make them recalculate after an upgrade. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            type=files mode=feed path=./in/*.csv format=csv key=id once=true settle.ms=5 | files in/*.csv, format=csv, csv.separator=',', key=id
+            type=files mode=feed path=./in/*.csv format=csv key=id settle.ms=5 | files in/*.csv, format=csv, csv.separator=',', key=id
             type=files mode=mirror path=in format=parquet max.record.bytes=9 | files in, format=parquet
             type=log path=a.log format=json charset=latin1 rotation.wait.ms=5 | log a.log, format=json, charset=ISO-8859-1
             type=files mode=feed path=in move.to=done format=whole | files in, format=whole
@@ -45,21 +45,18 @@ class SourceFingerprintsTest {
 
     @Test
     void theModeOfDataFilesIsNoPartOfTheirFingerprint() {
-        DataFiles files = DataFiles.feed("in/*.csv").as(CsvLines.of("id"));
-
-        assertThat(files.asTable().fingerprint()).isEqualTo(files.fingerprint());
+        assertThat(DataFiles.mirror("in/*.csv").fingerprint())
+                .isEqualTo(DataFiles.feed("in/*.csv").fingerprint());
     }
 
     @Test
-    void aTableIsReviewedWithoutItsDatabase() {
+    void aTableIsReviewedWithoutItsDatabase() throws Exception {
         Database database = Database.at("jdbc:unknown:shop");
 
-        InputReview all = JdbcTableSource.of(database, "t")
-                .review(Map.of("=1", "digest", "#writer", "abcdef"))
-                .orElseThrow();
-        InputReview added = JdbcSource.of(database, "t", "id")
-                .review(Map.of("t", "id 7", "#writer", "abcdef"))
-                .orElseThrow();
+        InputReview all =
+                TestSource.of(JdbcTableSource.of(database, "t")).review(Map.of("=1", "digest", "#writer", "abcdef"));
+        InputReview added =
+                TestSource.of(JdbcSource.of(database, "t", "id")).review(Map.of("t", "id 7", "#writer", "abcdef"));
 
         assertThat(List.of(all, added)).allSatisfy(review -> {
             assertThat(review.kind()).isEqualTo(InputReview.Kind.KEYED_FEED);

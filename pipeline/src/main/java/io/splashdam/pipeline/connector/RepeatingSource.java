@@ -13,7 +13,7 @@ public interface RepeatingSource extends SourceConnector {
      * Says which input has been repeated, or will be in the next run, and what to do. The text has no final period. Called at each
      * start, and must change nothing.
      *
-     * @param committed as for {@link #open}
+     * @param committed the {@linkplain Context#offsets offsets} of the source
      * @throws IOException if the input cannot be examined now; nothing is reported then
      */
     Optional<String> repeats(Map<String, String> committed) throws IOException;

@@ -13,17 +13,16 @@ public interface Source extends AutoCloseable {
      * Passes the next records, and the source offsets that follow them, to {@code output}. Returns soon if there are no
      * new records.
      *
+     * <p>The first poll begins a {@linkplain SourceOutput#beginLoad load}, and so does each poll after one that has returned true.
+     * A run ends the source with the first poll that returns false. A service continues to poll it.
+     *
      * @param maxBytes the approximate maximum size of the records of this call
+     * @return true if the source has a backlog: existing input that it has not passed on yet, as after a full page. Windows and a
+     *     starting pipeline wait for the backlog, so input that keeps arriving should not count
      * @throws RetriableFailure when reading may succeed later, from the last committed offsets
      * @throws IOException for any other failure, with one line that names the source, the position in it and the remedy
      */
-    void poll(SourceOutput output, long maxBytes) throws IOException;
-
-    /**
-     * Receives an action that makes the next poll happen before {@code poll.interval.ms} has passed. Any thread may run
-     * the action when there is new input. Called once, before the first poll.
-     */
-    default void setWakeUp(Runnable wakeUp) {}
+    boolean poll(SourceOutput output, long maxBytes) throws IOException;
 
     /**
      * Called after a commit: all records that were passed on so far are durable, so the source may delete or move its
@@ -32,20 +31,7 @@ public interface Source extends AutoCloseable {
      */
     default void onCommitted() throws IOException {}
 
-    /**
-     * Returns true if the source has found input that it has not passed on yet. The next records are then a
-     * {@linkplain SourceOutput#beginLoad load}. Windows and starting pipelines wait until this is false, so input that
-     * arrives meanwhile should not count.
-     */
-    default boolean hasBacklog() {
-        return false;
-    }
-
-    /** Returns true if the source has ended and will return no more records. */
-    default boolean isExhausted() {
-        return false;
-    }
-
+    /** Releases all resources. Called once, also after a failure, but not if the process is killed. */
     @Override
-    void close() throws IOException;
+    default void close() throws IOException {}
 }

@@ -13,23 +13,22 @@ public interface SourceOutput {
     /**
      * Declares that the next records are a <em>load</em>: existing data that the source has found at once, such as the
      * files of a listing or a snapshot of a table. Windows wait for the end of a load, so its records may have any
-     * order. The load ends with the first poll after which {@link Source#hasBacklog} is false. During a load, this
-     * method has no effect.
+     * order. The load ends with the first {@linkplain Source#poll poll} that returns false. Only a source that
+     * finds a further load within a poll has to call this method. During a load, it has no effect.
      */
     default void beginLoad() {}
 
     /** Adds a record to the next commit. If the topic refuses the record, {@code errors.tolerance} applies. */
-    void add(String sourcePartition, SourceRecord record);
+    default void add(String sourcePartition, SourceRecord record) {
+        offer(sourcePartition, record, () -> sourcePartition);
+    }
 
     /**
      * Adds a record like {@link #add}. Returns false if the topic refuses the record, for example because of its size.
      *
      * @param place says where a refused record was found, such as {@code orders.csv line 17}
      */
-    default boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
-        add(sourcePartition, record);
-        return true;
-    }
+    boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place);
 
     /**
      * Reports input that cannot be parsed as a record. The setting {@code errors.tolerance} decides whether this stops

@@ -1,14 +1,35 @@
 /**
- * The interfaces that sources and sinks implement. A source passes on source offsets with its records; a sink returns the
- * offsets up to which it has written.
+ * The interfaces that sources and sinks implement. A plain source implements {@link SourceConnector#open} and
+ * {@link Source#poll}. A plain sink implements {@link SinkConnector#open} and {@link Sink#write}, and for exactly-once delivery also
+ * {@link Sink#positions}. The package depends on no other package of the pipeline.
  *
  * <pre>
- *   file, table, … ─► Source.poll ─► records + source offset ─ one transaction ─► topic
- *   topic ─► Sink.write: records + offsets, in one transaction if the target supports it ─► file, table, …
+ *   open(offsets) ─► poll ─► records and offsets are committed together ─► onCommitted ─┐
+ *     ▲               ▲                                                                 │
+ *     │               └──────────── in a run, until poll returns false ─────────────────┤
+ *     └──── after a RetriableFailure ──── close ◄───────────────────────────────────────┘
+ *
+ *   open ─► positions ─► write(records, offsets) ─► the consumer group commits ─┐
+ *     ▲                    ▲                                                    │
+ *     │                    └────────────────────────────────────────────────────┤
+ *     └──── after a RetriableFailure ──── close ◄───────────────────────────────┘
  * </pre>
  *
- * A connector is an immutable description that any thread may use. The source or sink that it opens belongs to the thread
- * of its task.
+ * Several polls can share a commit. A connector is an immutable description that any thread may use. The source or sink that it opens
+ * belongs to the thread of its task.
+ *
+ * <table>
+ *   <caption>The optional interfaces</caption>
+ *   <tr><th>interface</th><th>implement it if</th><th>it is called</th></tr>
+ *   <tr><td>{@link RereadableSourceConnector}</td><td>the origin can be read again</td><td>before {@code open}</td></tr>
+ *   <tr><td>{@link RepeatingSource}</td><td>the source can notice that it repeats records</td><td>before {@code open}</td></tr>
+ *   <tr><td>{@link KeyedSinkConnector}</td><td>a record replaces a row</td><td>after {@code open}, and for savepoints</td></tr>
+ *   <tr><td>{@link ReplacingSinkConnector}</td><td>a recalculation may replace the target</td><td>before {@code open}</td></tr>
+ *   <tr><td>{@link RewindableSinkConnector}</td><td>appended records can be removed</td><td>before the first {@code write}</td></tr>
+ *   <tr><td>{@link BufferingSink}</td><td>readers see the records later</td><td>after each {@code write}, and while there is none</td></tr>
+ *   <tr><td>{@link RowSink}</td><td>fields of the value name the row</td><td>after each {@code write}</td></tr>
+ *   <tr><td>{@link ScratchTarget.Factory}</td><td>a load test needs a temporary target</td><td>by {@code perf}</td></tr>
+ * </table>
  */
 @NullMarked
 package io.splashdam.pipeline.connector;

@@ -5,9 +5,9 @@ import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +23,14 @@ public record ConnectorDefinition(
         @Nullable SinkConnector sink,
         ConnectSettings settings)
         implements Part {
-    /** Throws an {@link IllegalArgumentException} if a source has the settings of a sink. */
+    /** Throws an {@link IllegalArgumentException} if a source has the settings of a sink, or the reverse. */
     public ConnectorDefinition {
         if (source != null && (settings.keyClass() != null || settings.valueClass() != null)) {
             throw new IllegalArgumentException((settings.keyClass() != null ? "key.class" : "value.class")
                     + " is a setting of sinks; name the classes where the topic is read");
+        }
+        if (sink != null && settings.isOnce()) {
+            throw new IllegalArgumentException("once is a setting of sources");
         }
     }
 
@@ -61,15 +64,6 @@ public record ConnectorDefinition(
         return source != null ? source.system() : Objects.requireNonNull(sink).system();
     }
 
-    /** Returns a copy in which a function has replaced the connector of a source. */
-    ConnectorDefinition withSource(UnaryOperator<SourceConnector> change) {
-        try {
-            return source == null ? this : new ConnectorDefinition(name, topics, change.apply(source), null, settings);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(this + ": " + e.getMessage(), e);
-        }
-    }
-
     // The connector of a user can be mutable, and the name is unique in a pipeline.
     @Override
     public boolean equals(@Nullable Object other) {
@@ -79,6 +73,18 @@ public record ConnectorDefinition(
     @Override
     public int hashCode() {
         return name.hashCode();
+    }
+
+    /** Returns a copy whose source ends when there is no more input. */
+    public ConnectorDefinition once() {
+        return source == null
+                ? this
+                : new ConnectorDefinition(name, topics, source, null, settings.with(Map.of("once", "true")));
+    }
+
+    /** Returns true for a source with this trait. */
+    public boolean has(SourceConnector.Trait trait) {
+        return source != null && source.traits().contains(trait);
     }
 
     /** Returns {@code source.NAME} or {@code sink.NAME}. */

@@ -45,6 +45,6 @@ public interface ConnectorTypes {
      */
     SourceConnector sampleReader(@Nullable SourceConnector original, Path file, @Nullable String keyField);
 
-    /** Returns a source that reads the same input once, if that is known to change and to consume nothing. */
+    /** Returns a source that reads the same input, if that is known to change and to consume nothing. */
     Optional<SourceConnector> readOnly(SourceConnector original);
 }

@@ -3,7 +3,7 @@ package io.splashdam.pipeline.definition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.connector.SinkConnector;
-import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector.Trait;
 import io.splashdam.pipeline.row.TopicWriters;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.graph.WritersFirst;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -213,7 +212,7 @@ public final class PartGraph {
     /** Returns the sources that write a topic with keys that are text. */
     public List<Part> textSourcesOf(String topic) {
         return writersOf(topic).stream()
-                .filter(part -> Stream.ofNullable(part.source()).anyMatch(SourceConnector::hasTextKeys))
+                .filter(part -> part instanceof ConnectorDefinition source && source.has(Trait.TEXT_KEYS))
                 .toList();
     }
 
@@ -312,18 +311,6 @@ public final class PartGraph {
                         plugin + ": its offsets do not show when its tables have the records; " + Remedy.SERVE);
             }
         }
-        return withSources((definition, source) -> source.once());
-    }
-
-    /** Returns a copy whose sources know which topics are {@linkplain SourceConnector#asTable only read as tables}. */
-    PartGraph withTableSources() {
-        return withSources((definition, source) -> isOnlyTable(definition.topic()) ? source.asTable() : source);
-    }
-
-    /** Returns a copy in which a function has replaced the connector of each source. */
-    public PartGraph withSources(BiFunction<ConnectorDefinition, SourceConnector, SourceConnector> change) {
-        return map(part -> part instanceof ConnectorDefinition connector
-                ? connector.withSource(source -> change.apply(connector, source))
-                : part);
+        return map(part -> part instanceof ConnectorDefinition connector ? connector.once() : part);
     }
 }

@@ -46,8 +46,7 @@ public record PipelineDefinition(PipelineSettings settings, PartGraph graph) {
             parts.addAll(PipelineConnectors.plugins(shared.applicationId(), settings.connectors()));
             var graph = new PartGraph(shared.applicationId(), parts, List.of());
             JoinedKeys.unquote(graph);
-            return new PipelineDefinition(
-                    settings, graph.withTableSources().withTopics(TopicKeys.parse(settings.topics(), graph)));
+            return new PipelineDefinition(settings, graph.withTopics(TopicKeys.parse(settings.topics(), graph)));
         } catch (IllegalArgumentException | ConfigException e) {
             throw new PipelineException(Reason.INVALID, String.valueOf(e.getMessage()), e);
         }

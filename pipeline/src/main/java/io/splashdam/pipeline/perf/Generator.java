@@ -4,7 +4,7 @@ import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
-import java.util.Map;
+import java.util.Set;
 
 /**
  * Takes the place of a source, and writes its share of the records that are due. The shares are in the ratio of the samples, so
@@ -45,12 +45,12 @@ final class Generator implements SourceConnector {
     }
 
     @Override
-    public boolean hasTextKeys() {
-        return true;
+    public Set<Trait> traits() {
+        return Set.of(Trait.TEXT_KEYS);
     }
 
     @Override
-    public Source open(Map<String, String> offsets) {
+    public Source open(Context context) {
         return new Writer();
     }
 
@@ -59,10 +59,10 @@ final class Generator implements SourceConnector {
         private long nextBatchNs = System.nanoTime();
 
         @Override
-        public void poll(SourceOutput output, long maxBytes) {
+        public boolean poll(SourceOutput output, long maxBytes) {
             long nowNs = System.nanoTime();
             if (nowNs - nextBatchNs < 0) {
-                return;
+                return false;
             }
             long due = phase.due(nowNs) * multiplier.sampleSize() / allSamplesSize;
             long nowMs = System.currentTimeMillis();
@@ -73,14 +73,12 @@ final class Generator implements SourceConnector {
                 output.add(topic, record);
             }
             nextBatchNs = next < due ? nowNs : nowNs + BATCH_NS;
+            return false;
         }
 
         @Override
         public void onCommitted() {
             committed = next;
         }
-
-        @Override
-        public void close() {}
     }
 }

@@ -33,7 +33,11 @@ final class Inputs {
         /** A topic may have the name of a sink. */
         ConnectorDefinition with(SourceConnector source, Map<String, String> changes) {
             return new ConnectorDefinition(
-                    original == null ? "topic-" + name : name, List.of(topic), source, null, settings.with(changes));
+                    original == null ? "topic-" + name : name,
+                    List.of(topic),
+                    source,
+                    null,
+                    settings.with(Map.of("once", "false")).with(changes));
         }
     }
 
@@ -124,7 +128,7 @@ final class Inputs {
     private void keep(Input input, boolean isLookup) {
         if (isLookup) {
             SourceConnector reader = reader(input);
-            sources.add(input.with(graph.isOnlyTable(input.topic()) ? reader.asTable() : reader, Map.of()));
+            sources.add(input.with(reader, Map.of()).once());
             notes.add(input.name() + " is a lookup table, and is read once from " + reader.system() + ".");
         } else {
             notes.add(input.name() + " has no sample, and gets no records.");

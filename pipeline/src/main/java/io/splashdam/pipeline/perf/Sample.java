@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the first records of a file, as its source would write them to the topic. Immutable. */
@@ -24,12 +25,13 @@ record Sample(String name, List<Row> rows) {
         }
     }
 
-    /** Reads a source that ends, or throws an {@link IllegalArgumentException} if it has no valid record. */
+    /** Reads a source once, or throws an {@link IllegalArgumentException} if it has no valid record. */
     static Sample read(String name, SourceConnector reader, boolean skipsBadRecords) {
         var rows = new Rows(name, skipsBadRecords);
-        try (Source source = reader.open(Map.of())) {
-            while (!source.isExhausted() && rows.all.size() < MAX_RECORDS && rows.bytes < MAX_BYTES) {
-                source.poll(rows, POLL_BYTES);
+        try (Source source = reader.open(SourceConnector.Context.once(name, Map.of()))) {
+            boolean hasBacklog = true;
+            while (hasBacklog && rows.all.size() < MAX_RECORDS && rows.bytes < MAX_BYTES) {
+                hasBacklog = source.poll(rows, POLL_BYTES);
                 source.onCommitted();
             }
         } catch (IOException e) {
@@ -64,12 +66,13 @@ record Sample(String name, List<Row> rows) {
         }
 
         @Override
-        public void add(String sourcePartition, SourceRecord record) {
+        public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
             byte[] value = record.value();
             bytes += value == null ? 0 : value.length;
             if (all.size() < MAX_RECORDS) {
                 all.add(new Row(record, JsonField.allOf(value)));
             }
+            return true;
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
@@ -14,7 +15,6 @@ import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Keeps the results of a pipeline, and forgets why a recalculation would change them. It can be repeated. */
 final class Acceptance {
@@ -77,10 +77,13 @@ final class Acceptance {
 
     private static void acceptInput(Review review, Part part) {
         try {
-            Map<String, String> committed = review.committed(part).offsets();
-            Map<String, String> offsets = part.source() instanceof RepeatingSource repeating
-                    ? repeating.acceptRepeats(committed)
-                    : Objects.requireNonNull(part.source()).accept(committed);
+            Map<String, String> offsets = review.committed(part).offsets();
+            if (part.source() instanceof RepeatingSource repeating) {
+                offsets = repeating.acceptRepeats(offsets);
+            }
+            if (part.source() instanceof RereadableSourceConnector rereadable) {
+                offsets = rereadable.accept(review.originOf(part).context(offsets));
+            }
             SourceOffsets.accept(review.records, part.id(), offsets);
         } catch (IOException e) {
             throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);

@@ -2,14 +2,12 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.definition.Part;
-import io.splashdam.pipeline.reread.DryReading;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.RowChanges;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Decides whether the results would differ if the present rows of a mirror applied to all events. A changed row matters only if an
@@ -41,7 +39,7 @@ final class MirroredRows {
         List<SerdeFormat> readers = review.definition().graph().applications().stream()
                 .flatMap(application -> application.outline().valueReadersOf(topic.name()).stream())
                 .toList();
-        RowChanges changes = RowChanges.of(Objects.requireNonNull(source.source()), input, topic, readers);
+        RowChanges changes = RowChanges.of(review.originOf(source), input, topic, readers);
         if (changes.hasOtherRows() || !review.inputKinds.isOnlyLookedUpByKey(topic.name())) {
             return true;
         }
@@ -57,7 +55,6 @@ final class MirroredRows {
         return review.inputKinds.rows().contains(topic.name())
                 && input.edits().isEmpty()
                 && !committed.offsets().isEmpty()
-                && (committed.hasLaterRows()
-                        || DryReading.hasRecords(Objects.requireNonNull(source.source()), committed.offsets()));
+                && (committed.hasLaterRows() || review.originOf(source).hasRecords(committed.offsets()));
     }
 }

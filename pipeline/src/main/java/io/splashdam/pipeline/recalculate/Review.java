@@ -6,6 +6,7 @@ import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.Part;
@@ -18,6 +19,7 @@ import io.splashdam.pipeline.provenance.Reason;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.reread.InputTopic;
+import io.splashdam.pipeline.reread.Origin;
 import io.splashdam.pipeline.reread.OriginComparison;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Request;
@@ -77,9 +79,7 @@ final class Review {
     Review(Request request, Fingerprints fingerprints) {
         this.request = request;
         this.cluster = request.cluster();
-        this.graph = request.graph()
-                .withSources((part, source) ->
-                        source.withHistory(new TopicHistory(cluster.logClient(), part.topic(), part.name())));
+        this.graph = request.graph();
         this.fingerprints = request.graph().parts().stream().collect(Collectors.toMap(Part::key, fingerprints::of));
         this.records = new PipelineRecords(cluster.logClient(), request.pipelineId());
         Snapshot snapshot = records.read();
@@ -134,9 +134,10 @@ final class Review {
             if (source instanceof RepeatingSource repeating) {
                 repeating.repeats(committed(part).offsets()).ifPresent(text -> addFound(part, Cause.KEPT, text));
             }
-            Optional<InputReview> input = source.review(committed(part).offsets());
-            if (input.isPresent()) {
-                addFindings(part, input.get());
+            if (source instanceof RereadableSourceConnector rereadable) {
+                addFindings(
+                        part,
+                        rereadable.review(originOf(part).context(committed(part).offsets())));
             }
         } catch (IOException e) {
             // The source reports this when it is opened. Until then, its topic counts as the only copy.
@@ -355,11 +356,7 @@ final class Review {
         OriginComparison comparison = comparisons.get(source);
         if (comparison == null) {
             InputTopic topic = topicOf(source);
-            comparison = OriginComparison.of(
-                    (ConnectorDefinition) source,
-                    input(source).orElseThrow(),
-                    topic,
-                    definition().graph().isOnlyTable(topic.name()));
+            comparison = OriginComparison.of(originOf(source), input(source).orElseThrow(), topic);
             comparisons.put(source, comparison);
         }
         return comparison;
@@ -372,6 +369,14 @@ final class Review {
                 .map(part -> topicOf(part).name())
                 .filter(inputKinds.rows()::contains)
                 .toList();
+    }
+
+    Origin originOf(Part source) {
+        ConnectorDefinition connector = (ConnectorDefinition) source;
+        return new Origin(
+                connector,
+                definition().graph().isOnlyTable(connector.topic()),
+                new TopicHistory(cluster.logClient(), connector.topic()));
     }
 
     InputTopic topicOf(Part source) {

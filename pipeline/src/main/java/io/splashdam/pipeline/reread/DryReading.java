@@ -1,47 +1,17 @@
 package io.splashdam.pipeline.reread;
 
-import io.splashdam.pipeline.connector.Source;
-import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
-import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a source to its end, and writes nothing to the log. Used by one thread. */
-public final class DryReading implements SourceOutput {
-
-    private static final long BYTES_PER_POLL = 1 << 20;
-
-    private final Consumer<SourceRecord> receiver;
-
-    private DryReading(Consumer<SourceRecord> receiver) {
-        this.receiver = receiver;
-    }
-
-    /** Passes the records that follow some offsets to a receiver. Input that cannot be parsed is left out. */
-    static void read(SourceConnector connector, Map<String, String> offsets, Consumer<SourceRecord> receiver)
-            throws IOException {
-        var output = new DryReading(receiver);
-        try (Source source = connector.once().open(offsets)) {
-            while (!source.isExhausted()) {
-                source.poll(output, BYTES_PER_POLL);
-            }
-        }
-    }
-
-    /** Returns true if a source has records that follow some offsets. */
-    public static boolean hasRecords(SourceConnector connector, Map<String, String> offsets) throws IOException {
-        var count = new LongAdder();
-        read(connector, offsets, any -> count.increment());
-        return count.sum() > 0;
-    }
-
+/** Passes records to a receiver instead of a topic, and ignores offsets and input that cannot be parsed. Used by one thread. */
+public record DryReading(Consumer<SourceRecord> receiver) implements SourceOutput {
     @Override
-    public void add(String sourcePartition, SourceRecord record) {
+    public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
         receiver.accept(record);
+        return true;
     }
 
     @Override

@@ -74,8 +74,7 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
     /** Returns one of the oldest records that a test selects. */
     Optional<SourceRecord> first(Predicate<SourceRecord> isSelected) {
         List<SourceRecord> found = new ArrayList<>();
-        new TopicHistory(cluster.logClient(), name, "")
-                .read(0, record -> !(isSelected.test(record) && found.add(record)));
+        new TopicHistory(cluster.logClient(), name).read(0, record -> !(isSelected.test(record) && found.add(record)));
         return found.stream().findFirst();
     }
 

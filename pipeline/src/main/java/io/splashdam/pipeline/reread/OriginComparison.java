@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
@@ -30,6 +29,7 @@ public final class OriginComparison {
     /** Corrections are found only for this many of the records that are gone, because these are held on the heap. */
     private static final int MAX_GONE_RECORDS = 100_000;
 
+    private final Origin origin;
     private final ConnectorDefinition source;
     private final InputTopic topic;
     private final InputReview review;
@@ -51,21 +51,18 @@ public final class OriginComparison {
     private long gone;
     private long others;
 
-    private OriginComparison(ConnectorDefinition source, InputReview review, InputTopic topic, boolean isTable) {
+    private OriginComparison(Origin origin, InputReview review, InputTopic topic) {
         this.topic = topic;
-        this.source = source;
+        this.origin = origin;
+        this.source = origin.source();
         this.review = review;
-        this.isTable = isTable;
+        this.isTable = origin.isTable();
     }
 
-    /**
-     * @param isTable true if the topic is only read as a table
-     * @throws IOException if the origin cannot be read
-     */
-    public static OriginComparison of(ConnectorDefinition source, InputReview review, InputTopic topic, boolean isTable)
-            throws IOException {
-        var comparison = new OriginComparison(source, review, topic, isTable);
-        DryReading.read(Objects.requireNonNull(source.source()), review.offsets(), comparison::onPresent);
+    /** @throws IOException if the origin cannot be read */
+    public static OriginComparison of(Origin origin, InputReview review, InputTopic topic) throws IOException {
+        var comparison = new OriginComparison(origin, review, topic);
+        origin.read(review.offsets(), comparison::onPresent);
         topic.readHistory((offset, record) -> comparison.onStored(record));
         return comparison;
     }
@@ -113,8 +110,7 @@ public final class OriginComparison {
         }
         var corrections = new Corrections(goneRecords, columns());
         try {
-            DryReading.read(
-                    Objects.requireNonNull(source.source()),
+            origin.read(
                     review.offsets(),
                     record -> corrections.onPresent(
                             record, present.isLeft(columns().hash(record))));
@@ -142,6 +138,10 @@ public final class OriginComparison {
 
     ConnectorDefinition source() {
         return source;
+    }
+
+    boolean isTable() {
+        return isTable;
     }
 
     /** Returns the offsets from which the source reads its origin again. */

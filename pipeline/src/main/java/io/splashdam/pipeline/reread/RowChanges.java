@@ -1,7 +1,6 @@
 package io.splashdam.pipeline.reread;
 
 import io.splashdam.pipeline.connector.InputReview;
-import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
@@ -24,10 +23,10 @@ public record RowChanges(boolean hasOtherRows, boolean hasNewRows) {
      *
      * @param readers the formats with which the applications read the values
      */
-    public static RowChanges of(SourceConnector source, InputReview review, InputTopic topic, List<SerdeFormat> readers)
+    public static RowChanges of(Origin origin, InputReview review, InputTopic topic, List<SerdeFormat> readers)
             throws IOException {
         Set<Long> present = new HashSet<>();
-        DryReading.read(source, review.offsets(), row -> present.add(hash(row, readers)));
+        origin.read(review.offsets(), row -> present.add(hash(row, readers)));
         Set<Long> stored = new HashSet<>();
         topic.readHistory((offset, row) -> {
             if (review.isReplaced().test(row)) {

@@ -2,7 +2,6 @@ package io.splashdam.pipeline.reread;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.records.Snapshot;
@@ -135,10 +134,14 @@ public final class TopicRewrite {
             ConnectorHold hold = runner.hold();
             hold.hold();
             for (OriginComparison each : sources) {
-                ConnectorDefinition source = each.source();
+                ConnectorDefinition source = each.source().once();
                 SourceOffsets.restart(topic.records(), source.name(), each.offsets(), false);
-                SourceConnector once = Objects.requireNonNull(source.source()).once();
-                runner.source(source.name(), topic.name(), once, source.settings());
+                runner.source(
+                        source.name(),
+                        topic.name(),
+                        Objects.requireNonNull(source.source()),
+                        source.settings(),
+                        each.isTable());
                 if (!rowMarks.isEmpty()) {
                     hold.markWith(source.name(), () -> rowMarks);
                 }

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import io.splashdam.pipeline.connector.SourceConnector.Trait;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
@@ -299,9 +300,8 @@ public final class InputKinds {
         return !isCopied(topic) && !isOutput(topic);
     }
 
-    /** Returns true if a source copies another topic. Such a copy keeps the timestamps, and never ends. */
+    /** Returns true if a source copies another topic. Such a copy keeps the timestamps. */
     boolean isCopyOfLog(String topic) {
-        return sourcesOf(List.of(topic)).stream()
-                .anyMatch(each -> each.source() != null && each.source().copiesLog());
+        return sourcesOf(List.of(topic)).stream().anyMatch(each -> each.has(Trait.COPIES_LOG));
     }
 }

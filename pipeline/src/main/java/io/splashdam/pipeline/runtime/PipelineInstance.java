@@ -237,7 +237,12 @@ public final class PipelineInstance implements AutoCloseable {
 
     private void start(ConnectorDefinition connector) {
         if (connector.source() != null) {
-            connectors.source(connector.name(), connector.topic(), connector.source(), connector.settings());
+            connectors.source(
+                    connector.name(),
+                    connector.topic(),
+                    connector.source(),
+                    connector.settings(),
+                    parts.isOnlyTable(connector.topic()));
         } else if (connector.sink() != null) {
             connector.topics().forEach(topic -> connectors.classes().add(topic, parts.formatsOf(topic)));
             connectors.sink(connector.name(), connector.topics(), connector.sink(), connector.settings());

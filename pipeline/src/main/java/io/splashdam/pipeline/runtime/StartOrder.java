@@ -172,10 +172,7 @@ final class StartOrder {
             }
             hold.release(source.name());
         }
-        long startMs = nowMs();
-        instance.awaitInStart(
-                () -> stillCopying(sources, times, startMs).isEmpty(),
-                () -> String.join(", ", stillCopying(sources, times, startMs)));
+        instance.awaitInStart(() -> stillCopying(sources).isEmpty(), () -> String.join(", ", stillCopying(sources)));
     }
 
     /** Called by the thread of the source. */
@@ -185,35 +182,19 @@ final class StartOrder {
     }
 
     /** Reports each finished source at once, because another process may be waiting for it and run the next one. */
-    private List<String> stillCopying(List<ConnectorDefinition> sources, RowTimes times, long startMs) {
+    private List<String> stillCopying(List<ConnectorDefinition> sources) {
         List<String> copying = new ArrayList<>();
         for (ConnectorDefinition source : sources) {
             ConnectorState state = instance.connectors().status(source.name()).state();
             if (hold.isLoaded(source.name())
                     || state == ConnectorState.EXHAUSTED
-                    || hasCopied(source, times, startMs)) {
+                    || hold.startLoad(source.name()) == StartLoad.ENDED) {
                 hold.setLoaded(source.name());
             } else {
                 copying.add(source + (state == ConnectorState.STANDBY ? " in another process" : ""));
             }
         }
         return copying;
-    }
-
-    private boolean hasCopied(ConnectorDefinition source, RowTimes times, long startMs) {
-        String topic = source.topic();
-        StartLoad load = hold.startLoad(source.name());
-        if (isEnding) {
-            // All other sources become exhausted.
-            return kinds.isCopyOfLog(topic) && load != StartLoad.OPEN;
-        }
-        boolean fillsNewTable =
-                kinds.paths.isTableBesideStream(topic) && times.newTopics().contains(topic);
-        return new SourceWait(fillsNewTable, startMs).hasCopied(load, nowMs());
-    }
-
-    private static long nowMs() {
-        return System.nanoTime() / 1_000_000;
     }
 
     /** All plugins begin together. A service waits for their events only in its first start. */

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
-import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.connector.SourceConnector.Trait;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
@@ -124,13 +124,9 @@ public final class TopicRetention {
     }
 
     private Map<String, String> defaultsOfSources(String topic) {
-        Map<String, String> settings = new HashMap<>();
-        for (ConnectorDefinition connector : parts.connectors()) {
-            if (connector.source() != null && connector.topic().equals(topic)) {
-                settings.putAll(connector.source().topicDefaults());
-            }
-        }
-        return settings;
+        boolean isCompacted = parts.connectors().stream()
+                .anyMatch(each -> each.has(Trait.COMPACTED) && each.topic().equals(topic));
+        return isCompacted ? Map.of("cleanup.policy", "compact") : Map.of();
     }
 
     /** Returns true if a topic has to keep the last row of each key. */

@@ -70,8 +70,22 @@ public final class ConnectRunner implements AutoCloseable {
      * @param name must stay the same across restarts, because the progress is stored under it
      */
     public void source(String name, String topic, SourceConnector connector, ConnectSettings settings) {
+        source(name, topic, connector, settings, false);
+    }
+
+    /** Starts a source whose topic may be read {@linkplain SourceConnector.Context#isTable only as a table}. */
+    public void source(
+            String name, String topic, SourceConnector connector, ConnectSettings settings, boolean isTable) {
         startTask(new SourceTask(
-                applicationId, checked(name), topic, connector, logClient, settings, InstantSource.system(), random()));
+                applicationId,
+                checked(name),
+                topic,
+                connector,
+                isTable,
+                logClient,
+                settings,
+                InstantSource.system(),
+                random()));
     }
 
     /**
@@ -183,8 +197,7 @@ public final class ConnectRunner implements AutoCloseable {
     }
 
     /**
-     * Returns true when every source has ended. Sources end only if they were created with {@link
-     * SourceConnector#once}.
+     * Returns true when every source has ended. Sources end only with {@link ConnectSettings#isOnce}.
      */
     public boolean isExhausted() {
         return status().stream().allMatch(each -> !each.isSource() || each.state() == ConnectorState.EXHAUSTED);

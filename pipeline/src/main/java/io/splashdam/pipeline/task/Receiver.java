@@ -20,7 +20,7 @@ public interface Receiver extends SourceEndpoint {
     /** Refuses the waiting requests and all later ones, and waits for the responses to those that are being committed. */
     void stop();
 
-    /** Creates receivers. A connector offers it through {@link SourceConnector#unwrap}. */
+    /** Creates receivers. A {@link SourceConnector} implements it, and is then not opened. */
     interface Factory {
         Receiver create(Context context);
     }
@@ -36,6 +36,9 @@ public interface Receiver extends SourceEndpoint {
         String topic();
 
         ConnectorState state();
+
+        /** Returns true if the source ends at once, as in a run. */
+        boolean isOnce();
 
         /** Returns true if an HTTP server passes requests to the receiver. */
         boolean hasServer();

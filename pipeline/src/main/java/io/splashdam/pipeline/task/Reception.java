@@ -60,6 +60,11 @@ final class Reception implements Receiver.Context {
     }
 
     @Override
+    public boolean isOnce() {
+        return task.settings.isOnce();
+    }
+
+    @Override
     public ConnectorState state() {
         return task.status().state();
     }

@@ -44,6 +44,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private final String applicationId;
     private final String topic;
     private final SourceConnector connector;
+    private final boolean isTable;
     private final String system;
     private final LogClient logClient;
     private final PipelineRecords pipelineRecords;
@@ -65,7 +66,12 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private List<Header> pendingMarks = List.of();
     private boolean hasReadMarks;
     private volatile StartLoad startLoad = StartLoad.OPEN;
-    private boolean hasReportedLoad;
+
+    /** What the last poll has returned. */
+    private boolean hasBacklog;
+
+    /** True after the last poll of a source that is read once. */
+    private boolean hasEnded;
 
     /** True if the source has been opened at its beginning, or within a load. A later load has recorded its later rows already. */
     private boolean mayBeInFirstLoad;
@@ -80,6 +86,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             String name,
             String topic,
             SourceConnector connector,
+            boolean isTable,
             LogClient logClient,
             ConnectSettings settings,
             InstantSource clock,
@@ -87,17 +94,16 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         super(name, settings, clock, random);
         this.applicationId = applicationId;
         this.topic = topic;
-        this.connector = connector.withHistory(new TopicHistory(logClient, topic, name));
+        this.connector = connector;
+        this.isTable = isTable;
         this.system = connector.system();
         this.logClient = logClient;
         this.pipelineRecords = new PipelineRecords(logClient, applicationId);
         this.offsets = new SourceOffsets(pipelineRecords, name);
         this.loads = new SourceLoads(applicationId, name, clock);
         this.deadLetters = new DeadLetters("source", this);
-        this.reception = connector
-                .unwrap(Receiver.Factory.class)
-                .map(factory -> new Reception(factory, this, topic, logClient))
-                .orElse(null);
+        this.reception =
+                connector instanceof Receiver.Factory factory ? new Reception(factory, this, topic, logClient) : null;
         if (reception != null) {
             // A receiver has no existing data for which a start could wait.
             startLoad = StartLoad.ENDED;
@@ -129,8 +135,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     void open() throws IOException {
         clearPending();
         pipelineRecords.create();
-        Map<String, String> topicConfig = new HashMap<>(connector.topicDefaults());
-        topicConfig.putAll(settings.topicConfig());
+        Map<String, String> topicConfig = new HashMap<>(settings.topicConfig());
+        if (connector.traits().contains(SourceConnector.Trait.COMPACTED)) {
+            topicConfig.putIfAbsent("cleanup.policy", "compact");
+        }
         logClient.createTopicIfAbsent(topic, settings.topicPartitions(), EventTimeTopics.settings(topicConfig));
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
@@ -157,8 +165,11 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);
         loads.resume(offsets.load());
         mayBeInFirstLoad = valid.isEmpty() || offsets.load().isOpen();
-        source = reception != null ? reception.receiver().open() : connector.open(valid);
-        source.setWakeUp(this::unpark);
+        var context = new SourceConnector.Context(
+                name, valid, settings.isOnce(), isTable, new TopicHistory(logClient, topic), this::unpark);
+        source = reception != null ? reception.receiver().open() : connector.open(context);
+        hasBacklog = reception == null;
+        hasEnded = false;
         show(valid);
     }
 
@@ -178,33 +189,29 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         Source open = source();
         long before = pendingBytes;
         boolean hadChanged = offsets.hasChanged();
-        if (open.hasBacklog()) {
+        if (hasBacklog) {
             beginLoad();
         }
-        open.poll(this, maxCommitBytes() - pendingBytes);
-        boolean endsLoad = loads.onPolled(open.hasBacklog() && !open.isExhausted());
+        hasBacklog = open.poll(this, maxCommitBytes() - pendingBytes);
+        hasEnded = settings.isOnce() && !hasBacklog;
+        boolean endsLoad = loads.onPolled(hasBacklog);
         boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
         if (pendingBytes == 0 && !offsets.hasChanged() && !endsLoad) {
             clearPending();
-            updateStartLoad(open, true);
+            updateStartLoad();
             return false;
         }
-        if (isAll || endsLoad || isDue() || open.isExhausted()) {
+        if (isAll || endsLoad || isDue() || hasEnded) {
             commit(open);
-            updateStartLoad(open, false);
+            updateStartLoad();
         }
         return true;
     }
 
     /** Called when all records that the source has passed on are committed. */
-    private void updateStartLoad(Source open, boolean isIdle) {
-        if (startLoad == StartLoad.ENDED) {
-            return;
-        }
-        if (open.hasBacklog()) {
-            startLoad = StartLoad.OPEN;
-        } else {
-            startLoad = hasReportedLoad || isIdle ? StartLoad.ENDED : StartLoad.UNREPORTED;
+    private void updateStartLoad() {
+        if (!hasBacklog) {
+            startLoad = StartLoad.ENDED;
         }
     }
 
@@ -252,22 +259,15 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     @Override
     boolean isExhausted() {
-        Source open = source;
-        boolean isCommitted = pendingBytes == 0 && !offsets.hasChanged() && !loads.isOpen();
-        return open != null && open.isExhausted() && isCommitted;
+        // The last poll has been committed, because a failure would have closed the source.
+        return source != null && hasEnded;
     }
 
     // ---------------------------------------------------------------- called by the source
 
     @Override
     public void beginLoad() {
-        hasReportedLoad = true;
         loads.begin();
-    }
-
-    @Override
-    public void add(String sourcePartition, SourceRecord record) {
-        offer(sourcePartition, record, () -> sourcePartition);
     }
 
     @Override

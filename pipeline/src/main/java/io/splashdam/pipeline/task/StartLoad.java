@@ -5,9 +5,6 @@ public enum StartLoad {
     /** The source has not been polled yet, or it has a backlog. */
     OPEN,
 
-    /** The source delivers records without reporting a load, and has not been idle yet. */
-    UNREPORTED,
-
-    /** The source has committed the end of its load, or has been idle. */
+    /** The source has committed the end of its load. */
     ENDED
 }

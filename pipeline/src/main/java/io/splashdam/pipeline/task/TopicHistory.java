@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Reads the topic of a source from the log. It keeps no state. */
-public record TopicHistory(LogClient logClient, String topic, String sourceName) implements SourceHistory {
+public record TopicHistory(LogClient logClient, String topic) implements SourceHistory {
     @Override
     public void read(long fromMs, Predicate<SourceRecord> receiver) {
         List<TopicPartition> partitions = IntStream.range(0, logClient.partitionCount(topic))

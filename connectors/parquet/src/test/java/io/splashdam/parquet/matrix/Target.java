@@ -52,8 +52,7 @@ enum Target {
     SourceConnector source(Path directory, String rows) throws Exception {
         if (isDatabase()) {
             return JdbcTableSource.of(database(directory, rows), tableName(directory, rows))
-                    .keyedBy("id")
-                    .once();
+                    .keyedBy("id");
         }
         FileFormat format = this == CSV ? CsvLines.of("id") : this == JSON ? new JsonLines("id") : ParquetRows.of("id");
         return DataFiles.feed(directory.resolve(name(rows)))

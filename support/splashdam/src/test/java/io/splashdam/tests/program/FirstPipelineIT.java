@@ -198,12 +198,7 @@ class FirstPipelineIT {
     void runThatASignalStopsDoesNotEndWell() throws Exception {
         // This source never reaches its end.
         program.compile(source -> source.replace(".main(", """
-                .source("slow", new io.splashdam.pipeline.connector.SourceConnector() {
-                    public io.splashdam.pipeline.connector.SourceConnector once() { return this; }
-                    public io.splashdam.pipeline.connector.Source open(java.util.Map<String, String> offsets) throws java.io.IOException {
-                        return DataFiles.feed("shops.csv").open(offsets);
-                    }
-                }).main("""));
+                .source("slow", context -> (output, maxBytes) -> true).main("""));
         Process run = program.start("--listen", "0");
         await().atMost(SOON).until(() -> program.out().startsWith("running"));
 

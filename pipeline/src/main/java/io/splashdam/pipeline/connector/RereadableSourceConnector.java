@@ -1,0 +1,24 @@
+package io.splashdam.pipeline.connector;
+
+import java.io.IOException;
+import java.util.Map;
+
+/**
+ * Describes an origin that can be read again, so that a recalculation can replace the records of the source. For any other
+ * source, the topic is the only copy. Immutable. Failures are those of {@link #open}.
+ */
+public interface RereadableSourceConnector extends SourceConnector {
+    /**
+     * Compares the input with what has been read, and changes nothing. Called at each start, so it has to be fast if
+     * nothing has changed.
+     */
+    InputReview review(Context context) throws IOException;
+
+    /**
+     * Returns all offsets with which {@link #review} finds no edits and no revisions. Called by the command {@code accept}. An edited
+     * file of a mirror then continues at its present end. A feed ignores its corrected lines, and passes on its new ones.
+     */
+    default Map<String, String> accept(Context context) throws IOException {
+        return context.offsets();
+    }
+}
