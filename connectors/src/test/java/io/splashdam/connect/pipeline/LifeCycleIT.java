@@ -1,0 +1,183 @@
+package io.splashdam.connect.pipeline;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.connect.file.DataFiles;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.BindException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the states of a pipeline, and the code that a service runs beside it. */
+@Timeout(120)
+class LifeCycleIT {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    record Order(long cents) {}
+
+    @TempDir
+    Path temp;
+
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    private final List<String> events = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void writeOrders() throws IOException {
+        Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\no1,a,1\no2,a,2\no3,b,5\n");
+    }
+
+    @Test
+    void serveHandsTheRunningPipelineToTheServiceAndClosesTheServiceFirst() {
+        int exitCode = execute(
+                shop().whileServing(pipeline -> {
+                    assertThat(pipeline.awaitCaughtUp(TIMEOUT)).isTrue();
+                    events.add("started with " + sum(pipeline));
+                    new Thread(pipeline::close).start();
+                    return () -> events.add("closed");
+                }),
+                "serve",
+                "--console",
+                "off");
+
+        assertThat(exitCode).as(output.toString(UTF_8)).isZero();
+        assertThat(events).containsExactly("started with 3", "closed");
+    }
+
+    @Test
+    void theStoresCanBeQueriedUntilTheServiceHasBeenClosed() throws InterruptedException {
+        PipelineBuilder definition = shop().whileServing(pipeline -> () -> events.add("closed with " + sum(pipeline)));
+
+        try (Splashdam log = Splashdam.inMemory();
+                Pipeline pipeline = definition.build(Embedded.on(log))) {
+            pipeline.serve();
+            assertThat(pipeline.awaitCaughtUp(TIMEOUT)).isTrue();
+        }
+
+        assertThat(events).containsExactly("closed with 3");
+    }
+
+    @Test
+    void theOtherCommandsDoNotStartTheService() {
+        PipelineBuilder definition = shop().whileServing(pipeline -> {
+            events.add("started");
+            return null;
+        });
+
+        for (String command : List.of("run", "plan", "recalculate", "accept")) {
+            assertThat(execute(definition, command)).as(output.toString(UTF_8)).isZero();
+        }
+
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void aServiceThatCannotStartEndsTheProgramWithItsCause() {
+        PipelineBuilder definition = shop().whileServing(pipeline -> {
+            throw new BindException("port 8080 is in use");
+        });
+
+        assertThat(execute(definition, "serve", "--console", "off")).isEqualTo(1);
+
+        assertThat(output.toString(UTF_8)).contains("whileServing", "port 8080 is in use");
+        assertThat(execute(shop(), "run")).as(output.toString(UTF_8)).isZero();
+    }
+
+    @Test
+    void anIdleServiceWaitsForASignalThatAClosedApplicationSends() throws Exception {
+        try (Splashdam log = Splashdam.inMemory();
+                Pipeline pipeline = shop().build(Embedded.on(log))) {
+            pipeline.serve();
+            var termination = new FutureTask<>(() -> {
+                pipeline.awaitTermination();
+                return pipeline.app().state();
+            });
+            Thread waiter = new Thread(termination);
+            waiter.start();
+            await().atMost(TIMEOUT).until(() -> waiter.getState() == Thread.State.TIMED_WAITING);
+
+            pipeline.app().close();
+
+            assertThat(termination.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                    .isEqualTo(KafkaStreams.State.NOT_RUNNING);
+        }
+    }
+
+    @Test
+    void aPipelineStartsOnlyOnce() throws InterruptedException {
+        try (Splashdam log = Splashdam.inMemory()) {
+            Pipeline pipeline = shop().build(Embedded.on(log));
+            pipeline.run();
+            assertThatThrownBy(pipeline::serve).hasMessageContaining("can start only once");
+            pipeline.close();
+            assertThatThrownBy(pipeline::run).hasMessageContaining("can start only once");
+        }
+    }
+
+    @Test
+    void aClosedPipelineCanReadItsSourceAgain() throws Exception {
+        try (Splashdam log = Splashdam.open(temp.resolve("data"))) {
+            Files.writeString(temp.resolve("archived.csv"), "id,shop,cents\no0,a,100\n");
+            Pipeline first = shop().build(Embedded.on(log));
+            try (first) {
+                first.run();
+            }
+            Files.delete(temp.resolve("archived.csv"));
+            Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\no1,a,1\no2,a,20\no3,b,5\n");
+
+            first.recalculate(new RecalculateOptions().reread("orders"));
+
+            try (Pipeline second = shop().build(Embedded.on(log))) {
+                second.run();
+                assertThat(sum(second)).isEqualTo(121L);
+            }
+        }
+    }
+
+    private PipelineBuilder shop() {
+        return Pipeline.builder("shop")
+                .source(
+                        "orders",
+                        DataFiles.feed(temp.resolve("*.csv").toString()).as(CsvLines.of("shop")))
+                .application(
+                        "sums",
+                        builder -> builder.withTypes(Order.class).stream("orders", Consumed.of(Order.class))
+                                .groupByKey()
+                                .aggregate(
+                                        () -> 0L, (shop, order, sum) -> sum + order.cents(), Materialized.as("sums")))
+                .set("state.dir", temp.resolve("state").toString())
+                .set("embedded", temp.resolve("data").toString());
+    }
+
+    private static Object sum(Pipeline pipeline) {
+        return pipeline.app().store("sums").get("a");
+    }
+
+    private int execute(PipelineBuilder definition, String... args) {
+        var stream = new PrintStream(output, true, UTF_8);
+        return definition.execute(stream, stream, args);
+    }
+}
