@@ -17,9 +17,11 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.recalculate.ResultChecks;
+import io.splashdam.pipeline.runtime.Drain;
 import io.splashdam.pipeline.runtime.Failures;
 import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.runtime.RunSignals;
+import io.splashdam.pipeline.runtime.StartChecks;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
@@ -84,7 +86,7 @@ public final class PipelineRun implements AutoCloseable {
         this.signals = signals;
         this.instance = new PipelineInstance(definition, this.connection, signals);
         this.checks = new ResultChecks(definition);
-        instance.warnOfUnusedSettings();
+        new StartChecks(instance).warnOfUnusedSettings();
     }
 
     /** Sets a listener that gets the addresses of the HTTP servers when all parts are open, before any record flows. */
@@ -241,13 +243,13 @@ public final class PipelineRun implements AutoCloseable {
     }
 
     private RunState catchUp() throws InterruptedException {
-        instance.awaitExistingInput();
+        new Drain(instance).awaitExistingInput();
         checks.start().releaseTargets();
         return SERVING;
     }
 
     private RunState process() throws InterruptedException {
-        boolean hasEndedHere = instance.awaitEnd(closesWindows);
+        boolean hasEndedHere = new Drain(instance).awaitEnd(closesWindows);
         boolean needsRecalculation = checks.afterRun(instance, hasEndedHere && closesWindows);
         if (!hasEndedHere) {
             // The process that has closed the windows takes the remaining steps.
@@ -263,7 +265,7 @@ public final class PipelineRun implements AutoCloseable {
 
     private RunState publish() throws InterruptedException {
         checks.start().releaseTargets();
-        instance.awaitDrained();
+        new Drain(instance).awaitDrained();
         boolean unused = checks.afterRun(instance, false);
         return FINISHED;
     }
@@ -318,7 +320,7 @@ public final class PipelineRun implements AutoCloseable {
     /** Waits until the present data has passed all parts. Returns false on timeout. */
     public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
         expectStarted();
-        return instance.awaitCaughtUp(timeout);
+        return new Drain(instance).awaitCaughtUp(timeout);
     }
 
     /** Waits for a stop, or for a failure that does not pause its part. Then closes the pipeline, and throws that failure. */

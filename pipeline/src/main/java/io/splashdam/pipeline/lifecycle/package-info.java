@@ -3,7 +3,7 @@
  * transitions, and {@link io.splashdam.pipeline.lifecycle.PipelineRun} a method for each state.
  *
  * <pre>
- *   PipelineRun ─► PipelineInstance: opens, releases, drains and closes the parts in this process
+ *   PipelineRun ─► PipelineInstance: opens, releases and closes the parts in this process
  *               └► ResultChecks: compares the results with the code and the files, and recalculates them
  * </pre>
  */

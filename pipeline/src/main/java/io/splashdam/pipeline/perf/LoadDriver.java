@@ -4,6 +4,7 @@ import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.lifecycle.PipelineRun;
+import io.splashdam.pipeline.runtime.Drain;
 import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.shell.measure.Pace;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ public final class LoadDriver {
         run.onOpen(addresses -> run.instance().paused().setService(false));
         run.serve();
         PipelineInstance instance = run.instance();
-        instance.awaitExistingInput();
+        new Drain(instance).awaitExistingInput();
         for (PipelineApplication each : instance.definition().graph().applications()) {
             reporters.put(each.toString(), instance.app(each.id()).reporter());
         }

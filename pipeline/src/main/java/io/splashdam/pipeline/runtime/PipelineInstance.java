@@ -1,29 +1,22 @@
 package io.splashdam.pipeline.runtime;
 
 import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.provenance.TargetOwner;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.ConnectRunner;
-import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.InputLimit;
-import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
-import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
-import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -34,7 +27,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -173,19 +165,6 @@ public final class PipelineInstance implements AutoCloseable {
         return RunTotals.of(parts, apps, connectors.status());
     }
 
-    public void warnOfUnusedSettings() {
-        if (parts.applications().isEmpty()) {
-            definition.settings().shared().keySet().stream()
-                    .filter(key -> !key.equals("application.id") && !key.equals("state.dir"))
-                    .filter(key -> !HttpServers.SETTINGS.contains(key)
-                            && !definition.clientSettings().containsKey(key))
-                    .forEach(key -> log.warn(
-                            "{} has no effect without an application; the settings of a connector begin with"
-                                    + " source.NAME. or sink.NAME.",
-                            key));
-        }
-    }
-
     // ---------------------------------------------------------------- the steps
 
     public void openServers() {
@@ -285,95 +264,6 @@ public final class PipelineInstance implements AutoCloseable {
         connectors.hold().release();
     }
 
-    /** Waits until the applications of a service have processed the input that existed at its start. Live input continues. */
-    public void awaitExistingInput() throws InterruptedException {
-        LoadLog loads = new LoadLog(logClient, parts.id());
-        await(() -> hasLoaded(loads));
-        for (Part part : parts.only(Part::isApplication).writersFirst()) {
-            Progress catchUp = app(part.id()).catchUp(Goal.PRESENT);
-            await(() -> catchUp.await(Duration.ZERO));
-        }
-    }
-
-    /** Returns true if the sources have copied the data that existed at their start, also in other processes. */
-    private boolean hasLoaded(LoadLog loads) {
-        loads.refresh();
-        return connectors.status().stream()
-                .filter(ConnectorStatus::isSource)
-                .allMatch(source -> source.state() == ConnectorState.STANDBY
-                        ? !loads.isOpen(source.name())
-                        : connectors.hold().startLoad(source.name()) != StartLoad.OPEN);
-    }
-
-    /** Waits until the present data has passed all parts. Returns false on timeout or after a stop, and throws for a paused part. */
-    public boolean awaitCaughtUp(Duration timeout) throws InterruptedException {
-        BooleanSupplier areSourcesDone = connectors.hold().sourcesCaughtUp();
-        // More input may follow, so the inputs keep holding time.
-        try (var end = new PipelineEnd(parts, this, logClient, Goal.PRESENT)) {
-            return await(
-                    () -> {
-                        boolean isCaughtUp = areSourcesDone.getAsBoolean() && end.advance();
-                        throwIfPresent(paused.failure());
-                        return isCaughtUp;
-                    },
-                    timeout);
-        } catch (PipelineException e) {
-            if (e.reason() != Reason.STOPPED) {
-                throw e;
-            }
-            return false;
-        }
-    }
-
-    /**
-     * Waits until the sources have ended, and all their records have passed the pipeline.
-     *
-     * @return false if another process has closed the windows. This instance has then been closed, to give up its tasks
-     */
-    public boolean awaitEnd(boolean closesWindows) throws InterruptedException {
-        // Nobody resumes a part of a service that is being run to its end.
-        paused.setService(false);
-        // Plugins are stopped before the pipeline is drained, so that no record arrives behind a closed window.
-        plugins.await(PluginRunner::endSources);
-        await(connectors::isExhausted);
-        if (!drain(closesWindows ? Goal.CLOSED_WINDOWS : Goal.END)) {
-            return false;
-        }
-        // Plugins are drained last, but their dead letters can be the input of any other part.
-        for (PluginDefinition plugin : parts.plugins()) {
-            if (plugin.deadLetterTopic() != null) {
-                awaitDrained();
-            }
-        }
-        for (ManagedApplication app : apps) {
-            app.totals().complete();
-        }
-        return true;
-    }
-
-    /** Waits until no record is left between the parts. */
-    public void awaitDrained() throws InterruptedException {
-        drain(Goal.END);
-    }
-
-    /** Returns false if another process has closed the windows. */
-    private boolean drain(Goal goal) throws InterruptedException {
-        try (var end = new PipelineEnd(parts, this, logClient, goal)) {
-            await(end::advance);
-            plugins.await(PluginRunner::drain);
-            if (!end.isLeftToAnother()) {
-                return true;
-            }
-            close();
-            expectCleanStop();
-            signals.await(() -> signals.isStopRequested() || !end.isLeftToAnother(), RECHECK_MS, Long.MAX_VALUE);
-            if (signals.isStopRequested()) {
-                throw stopped(null);
-            }
-            return false;
-        }
-    }
-
     // ---------------------------------------------------------------- waits
 
     /** Waits without a limit, because a restore or a load can take long. */
@@ -420,6 +310,16 @@ public final class PipelineInstance implements AutoCloseable {
                         .anyMatch(each -> each.isSource() && each.state() == ConnectorState.RETRYING);
     }
 
+    /** Closes this instance, and then waits for another process. */
+    void closeAndAwait(Condition condition) throws InterruptedException {
+        close();
+        expectCleanStop();
+        signals.await(() -> signals.isStopRequested() || condition.holds(), RECHECK_MS, Long.MAX_VALUE);
+        if (signals.isStopRequested()) {
+            throw stopped(null);
+        }
+    }
+
     /** Waits until {@link #hasStopped} is true. Each of its causes sends a signal, so an idle service does not poll. */
     public void awaitStopped() throws InterruptedException {
         signals.await(this::hasStopped, Long.MAX_VALUE, Long.MAX_VALUE);
@@ -458,7 +358,7 @@ public final class PipelineInstance implements AutoCloseable {
         return new PipelineException(Reason.STOPPED, "Pipeline " + parts.id() + " has been closed", cause);
     }
 
-    private static void throwIfPresent(@Nullable PipelineException failure) {
+    static void throwIfPresent(@Nullable PipelineException failure) {
         if (failure != null) {
             throw failure;
         }

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PartGraph;
+import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.StartPreview;
@@ -35,6 +36,20 @@ public final class StartChecks {
         this.instance = instance;
         this.parts = instance.definition().graph();
         this.logClient = instance.logClient();
+    }
+
+    public void warnOfUnusedSettings() {
+        PipelineDefinition definition = instance.definition();
+        if (parts.applications().isEmpty()) {
+            definition.settings().shared().keySet().stream()
+                    .filter(key -> !key.equals("application.id") && !key.equals("state.dir"))
+                    .filter(key -> !HttpServers.SETTINGS.contains(key)
+                            && !definition.clientSettings().containsKey(key))
+                    .forEach(key -> log.warn(
+                            "{} has no effect without an application; the settings of a connector begin with"
+                                    + " source.NAME. or sink.NAME.",
+                            key));
+        }
     }
 
     /** Returns what a start would do. Changes nothing. */

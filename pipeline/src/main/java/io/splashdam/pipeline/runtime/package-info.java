@@ -4,7 +4,7 @@
  * <pre>
  *   PipelineInstance ─► StartChecks: checks the applications, and creates the topics of the TopicPlan
  *                    └► StartOrder: lets the rows precede the events, as InputKinds divides them
- *                    └► PipelineEnd: drains the parts, and closes the last windows
+ *   Drain ─► PipelineEnd: lets each part catch up, and closes the last windows
  * </pre>
  */
 @NullMarked

@@ -171,7 +171,7 @@ class SameResultsIT {
                         .allMatch(each -> each.isOpen() && each.apps().stream().allMatch(SameResultsIT::hasTasks)));
         pipelines.forEach(PipelineInstance::release);
         for (PipelineInstance pipeline : pipelines) {
-            assertThat(pipeline.awaitCaughtUp(TIMEOUT)).isTrue();
+            assertThat(new Drain(pipeline).awaitCaughtUp(TIMEOUT)).isTrue();
         }
     }
 
