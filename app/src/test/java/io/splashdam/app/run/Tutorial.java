@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.app.Main;
 import io.splashdam.broker.process.JavaCommand;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,8 +145,20 @@ public final class Tutorial {
     /** Starts a command that need not be on the page. */
     public Process startAny(String command) throws IOException {
         List<String> words = JavaCommand.of(Main.class);
-        words.addAll(List.of(command.replaceAll(" \\d{4}\\b", " 0").split(" ")));
+        words.addAll(withFreePorts(command));
         return launch(words);
+    }
+
+    /** Starts a program of the starter with a command line that is on the page. Its port is replaced with a free one. */
+    Process startProgram(String command) throws IOException {
+        assertThat(String.join("", blocks("console"))).contains("/lib/*\" " + command + "\n");
+        List<String> words = JavaCommand.withClassPath("target/classes" + File.pathSeparator + JavaCommand.CLASS_PATH);
+        words.addAll(withFreePorts(command));
+        return launch(words);
+    }
+
+    private static List<String> withFreePorts(String command) {
+        return List.of(command.replaceAll(" \\d{4}\\b", " 0").split(" "));
     }
 
     private Process launch(List<String> words) throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.app.CommandRun;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import java.io.FileNotFoundException;
@@ -43,6 +44,36 @@ class TutorialIT {
                         .as(block)
                         .isTrue());
         assertThat(Tutorial.blocks("diff")).as("the diffs that are applied").hasSize(2);
+    }
+
+    @Test
+    void theFirstProgramCountsWords() throws Exception {
+        Tutorial tutorial = new Tutorial(project);
+        Process process = tutorial.startProgram("org.example.WordCount serve --listen 9092");
+        try {
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(tutorial.output()).containsPattern("(?m)^running .* ms="));
+            String kafka = find("running application.id=words kafka=(\\S+) data=words-data ", tutorial.output());
+
+            CommandRun.withInput("to be or not to be\n", "produce", "--topic", "lines", "--bootstrap", kafka);
+
+            String[] consume = {
+                "consume",
+                "--topic=counts",
+                "--from-beginning",
+                "-e",
+                "--value-format=long",
+                "-f=%k %s\\n",
+                "--bootstrap",
+                kafka
+            };
+            await().atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() ->
+                            assertThat(CommandRun.of(consume).out().lines()).contains("or 1", "not 1", "to 2", "be 2"));
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+        assertThat(Tutorial.warnings(tutorial.output())).isEmpty();
     }
 
     @Test
