@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -363,6 +364,37 @@ class RowTimesIT extends LoadFixture {
         }
 
         expectMatches(20, definition);
+    }
+
+    /** Merged rows keep their timestamps. With a logical time after these, the orders would be read partition by partition. */
+    @Test
+    void oldEventsFindNewerRowsAndKeepTheirOrder() throws Exception {
+        Path file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
+        append(file, 0, 100);
+        var source = LogFiles.of(file).as(CsvLines.of("id"));
+        var plain = Consumed.of(Event.class);
+        List<Instant> times = new CopyOnWriteArrayList<>();
+        PipelineBuilder definition = Pipeline.builder("books")
+                .source("north", source)
+                .source("south", source)
+                .source("owners", source)
+                .source("orders", source)
+                .topic("orders", 3)
+                .application("match", builder -> {
+                    var shops = builder.withTypes(Event.class).stream("north", plain)
+                            .merge(builder.stream("south", plain))
+                            .join(builder.table("owners", plain), (shop, owner) -> shop)
+                            .toTable();
+                    builder.stream("orders", plain.withEventTime(Event::at))
+                            .selectKey((id, order) -> "0")
+                            .join(shops, (order, shop) -> order)
+                            .peek((id, order) -> times.add(order.at()))
+                            .to("matches");
+                });
+
+        expectMatches(ORDERS / 100, definition, true);
+
+        assertThat(times).isSorted();
     }
 
     private static KTable<String, Event> shops(StreamsBuilder builder, String way) {

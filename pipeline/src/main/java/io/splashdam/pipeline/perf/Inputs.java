@@ -47,7 +47,7 @@ final class Inputs {
         this.request = request;
         List<Input> inputs = inputs();
         checkNames(inputs.stream().map(Input::name).toList());
-        var kinds = new InputKinds(graph, false);
+        var kinds = new InputKinds(graph);
         List<Input> sampled = inputs.stream()
                 .filter(each -> request.samples().containsKey(each.name()))
                 .toList();

@@ -86,7 +86,7 @@ final class Review {
         this.stored = new TreeMap<>(snapshot.all(Provenance.TYPE));
         this.replacing = snapshot.all(TargetReplacement.TYPE);
         this.entries = new TreeMap<>(stored);
-        this.inputKinds = new InputKinds(definition().graph(), false);
+        this.inputKinds = new InputKinds(definition().graph());
         this.committed = SourceOffsets.committed(cluster.logClient(), snapshot, topicsBySource());
         graph.parts().forEach(this::reviewInput);
         new Versions(this, stored, entries).compare();

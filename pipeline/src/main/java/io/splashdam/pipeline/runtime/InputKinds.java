@@ -25,19 +25,21 @@ public final class InputKinds {
     final RecordPaths paths;
 
     private final PartGraph parts;
-    private final boolean isEnding;
     private final List<String> readTopics;
     private final Set<String> rows;
+    private final Set<String> joinedRows;
+    private final Set<String> events;
 
-    /** @param isEnding true for a run to the end */
-    public InputKinds(PartGraph parts, boolean isEnding) {
+    public InputKinds(PartGraph parts) {
         this.parts = parts;
-        this.isEnding = isEnding;
         this.paths = parts.paths();
         this.readTopics = parts.topicsRead().stream()
                 .filter(topic -> !paths.passedApplications(topic).isEmpty())
                 .toList();
-        this.rows = topics(topic -> fillsJoinedTable(topic) && !hasRowsWithTimes(topic));
+        this.rows = topics(topic -> fillsJoinedTable(topic) && !paths.hasTimedRows(topic) && !isCopyOfLog(topic));
+        this.joinedRows =
+                topics(topic -> paths.isLookedUp(topic) && (rows.contains(topic) || hasRowsOfProducers(topic)));
+        this.events = topics(this::hasJoinedEvents);
     }
 
     // ---------------------------------------------------------------- rows and events
@@ -47,86 +49,94 @@ public final class InputKinds {
         return rows;
     }
 
-    /** Returns the topics into which sources copy events. */
-    Set<String> eventsOfSources() {
-        return topics(topic -> isOfSource(topic) && !rows.contains(topic));
+    /** Returns the topics of rows, also those of producers, that are looked up in the order of records. Global tables are not. */
+    Set<String> joinedRows() {
+        return joinedRows;
     }
 
-    /** Returns true if a source or plugin copies the rows of a joined table into a topic, with or without event times. */
+    /** Returns the topics from which the events that look up the {@link #joinedRows} get their times. */
+    Set<String> joinedEvents() {
+        return events;
+    }
+
+    /** Returns true if a source or plugin copies the records of a joined table into a topic, with or without event times. */
     public boolean fillsJoinedTable(String topic) {
         // A join of two tables is right in any order, and does not justify the long wait for a plugin.
-        return isCopied(topic)
-                && (paths.isLookedUp(topic)
-                        || fillsGlobalTable(topic)
-                        || (paths.isTableBesideStream(topic) && !isOfPlugin(topic)));
-    }
-
-    /** A run to the end takes the copy of a table for its present state. A service follows its history. */
-    private boolean hasRowsWithTimes(String topic) {
-        return paths.hasTimedRows(topic) || (isCopyOfLog(topic) && !(isEnding && paths.isTableBesideStream(topic)));
+        boolean isBesideStream = paths.isTableBesideStream(topic) && !isOfPlugin(topic);
+        return isCopied(topic) && (paths.isLookedUp(topic) || fillsGlobalTable(topic) || isBesideStream);
     }
 
     /** Returns true if only other programs write a topic, and its records are rows. */
     boolean hasRowsOfProducers(String topic) {
-        return isOfProducers(topic) && isLookedUpWithoutVersions(topic) && !getsEventTimes(topic);
+        return !isCopied(topic) && !isOutput(topic) && isLookedUpWithoutVersions(topic) && !getsEventTimes(topic);
     }
 
+    /** A versioned table gives each event the row of its time in any order. */
     private boolean isLookedUpWithoutVersions(String topic) {
         return paths.isLookedUp(topic) && !paths.passesVersionedTable(topic);
     }
 
-    /** Returns the inputs that look up rows, and whose unread records can be older than these rows. */
-    Set<String> oldEvents() {
-        return topics(topic ->
-                looksUp(topic, rows) && (paths.hasEventTimes(topic) || isCopyOfLog(topic) || isOfProducers(topic)));
+    private boolean hasJoinedEvents(String topic) {
+        boolean hasOwnTimes = paths.hasEventTimes(topic) || !isOutput(topic);
+        return hasOwnTimes && !joinedRows.contains(topic) && looksUp(topic, joinedRows);
     }
 
-    /** Returns true if an input has event times or is the copy of a topic, so that events can precede the rows of their start. */
-    boolean hasEarlierEvents() {
+    /** Returns true if events that are copied after the rows can have earlier times than these. */
+    boolean hasOldEvents() {
         return readTopics.stream().anyMatch(topic -> paths.hasEventTimes(topic) || isCopyOfLog(topic));
     }
 
     /** Returns true if rows need a logical time in a running service too, because only sources with event times look them up. */
     boolean movesLiveRows() {
-        return !oldEvents().isEmpty()
+        return !events.isEmpty()
+                && events.stream().allMatch(topic -> isOutput(topic) || isTimedSource(topic))
                 && rows.stream()
                         .allMatch(topic -> isOfSource(topic)
                                 && canMoveInTime(topic)
-                                && predecessors(topic).isEmpty())
-                && topics(topic -> !rows.contains(topic) && !isOutput(topic) && looksUp(topic, rows)).stream()
-                        .allMatch(topic -> isOfSource(topic) && paths.hasEventTimes(topic) && !isCopyOfLog(topic));
+                                && predecessors(topic).isEmpty());
     }
 
-    // ---------------------------------------------------------------- for which sources the applications wait
+    private boolean isTimedSource(String topic) {
+        return isOfSource(topic) && paths.hasEventTimes(topic) && !isCopyOfLog(topic);
+    }
+
+    // ---------------------------------------------------------------- for which events the applications wait
+
+    /** Returns the topics into which sources copy events. */
+    Set<String> eventsOfSources() {
+        return topics(topic -> isOfSource(topic) && !rows.contains(topic));
+    }
 
     /** Returns the topics of the sources and plugins that have to be complete before the applications merge them by time. */
     Set<String> mergedEvents() {
-        boolean isMerged = mergesByTime();
-        boolean hasTimedTable = !topics(this::fillsTimedTable).isEmpty();
-        return topics(topic -> fillsTimedTable(topic)
-                || (isMerged && hasEarlierTimes(topic))
-                || (isEnding && hasTimedTable && isOfSource(topic) && !rows.contains(topic)));
+        Set<String> tables = timedTables();
+        Set<String> merged = new TreeSet<>(tables);
+        eventsOfSources().stream().filter(topic -> looksUp(topic, tables)).forEach(merged::add);
+        if (mergesOldEvents()) {
+            merged.addAll(topics(this::copiesOldEvents));
+        }
+        return merged;
     }
 
-    private boolean fillsTimedTable(String topic) {
-        return fillsJoinedTable(topic) && !rows.contains(topic);
+    private Set<String> timedTables() {
+        return topics(topic -> fillsJoinedTable(topic) && !rows.contains(topic));
     }
 
     /** Returns true if the source that commits first could close the windows of another input, or overtake its records. */
-    private boolean mergesByTime() {
+    private boolean mergesOldEvents() {
         boolean hasState =
                 parts.applications().stream().anyMatch(app -> app.outline().hasStores());
         // The partitions of a copy advance at different speeds, so one copy is like several inputs.
-        if (hasState && !topics(this::isCopyOfLog).isEmpty()) {
+        if (hasState && readTopics.stream().anyMatch(this::isCopyOfLog)) {
             return true;
         }
         Set<String> timed = topics(paths::hasEventTimes);
-        boolean hasSeveral = topics(this::hasEarlierTimes).size() > 1 || (hasState && timed.size() > 1);
+        boolean hasSeveral = topics(this::copiesOldEvents).size() > 1 || (hasState && timed.size() > 1);
         return hasSeveral && !timed.stream().allMatch(paths::isOnlyTable);
     }
 
     /** Returns true if a source or plugin copies events whose times precede the copying. */
-    private boolean hasEarlierTimes(String topic) {
+    boolean copiesOldEvents(String topic) {
         return isCopied(topic) && !rows.contains(topic) && (getsEventTimes(topic) || isCopyOfLog(topic));
     }
 
@@ -137,11 +147,10 @@ public final class InputKinds {
 
     /** Returns true if running applications get nothing but the rows, and need nothing else, while the sources of events are held. */
     boolean canProcessRowsAlone() {
-        Set<String> timedTables = topics(this::fillsTimedTable);
-        return topics(topic -> !rows.contains(topic) && !isOutput(topic) && !isOfSource(topic))
-                        .isEmpty()
-                && timedTables.stream().noneMatch(this::fillsGlobalTable)
-                && rows.stream().noneMatch(topic -> looksUp(topic, timedTables));
+        Set<String> tables = timedTables();
+        return readTopics.stream().allMatch(topic -> rows.contains(topic) || isOutput(topic) || isOfSource(topic))
+                && tables.stream().noneMatch(this::fillsGlobalTable)
+                && rows.stream().noneMatch(topic -> looksUp(topic, tables));
     }
 
     // ---------------------------------------------------------------- which records follow which
@@ -201,7 +210,6 @@ public final class InputKinds {
 
     private boolean canMoveAlone(String topic) {
         return rows.contains(topic)
-                && !isCopyOfLog(topic)
                 && !hasPredecessor(topic, topic)
                 && (paths.isTableBesideStream(topic) || !paths.needsOrderOfTimestamps(topic));
     }
@@ -227,26 +235,12 @@ public final class InputKinds {
 
     // ---------------------------------------------------------------- what a replay has to repeat
 
-    /** Returns the topics of rows, also those of producers, that are looked up in the order of records. Global tables are not. */
-    Set<String> joinedRows() {
-        return topics(topic -> (rows.contains(topic) && paths.isLookedUp(topic)) || hasRowsOfProducers(topic));
-    }
-
-    /** Returns the topics from which the events that look up the {@link #joinedRows} get their times. */
-    Set<String> joiningEvents() {
-        Set<String> joined = joinedRows();
-        return topics(topic ->
-                !joined.contains(topic) && looksUp(topic, joined) && (paths.hasEventTimes(topic) || !isOutput(topic)));
-    }
-
-    /** Returns true if the events of a topic look up an unversioned table with event times, so that they must keep their place in time. */
-    boolean needsEventTimes(String topic) {
-        return looksUp(
-                topic,
-                topics(table -> !table.equals(topic)
-                        && !rows.contains(table)
-                        && isLookedUpWithoutVersions(table)
-                        && getsEventTimes(table)));
+    /** Returns true if the events also look up an unversioned table with event times, so that they must keep their place in time. */
+    boolean needsEventTimes() {
+        return readTopics.stream()
+                .filter(table -> !rows.contains(table) && isLookedUpWithoutVersions(table) && getsEventTimes(table))
+                .anyMatch(table ->
+                        events.stream().anyMatch(topic -> !topic.equals(table) && looksUp(topic, Set.of(table))));
     }
 
     /** Returns true if the rows of a topic neither look up rows nor pass windows. */
@@ -294,10 +288,6 @@ public final class InputKinds {
 
     private boolean isOutput(String topic) {
         return parts.allWritersOf(topic).stream().anyMatch(Part::isApplication);
-    }
-
-    private boolean isOfProducers(String topic) {
-        return !isCopied(topic) && !isOutput(topic);
     }
 
     /** Returns true if a source copies another topic. Such a copy keeps the timestamps. */

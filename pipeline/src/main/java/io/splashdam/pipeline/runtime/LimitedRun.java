@@ -102,7 +102,7 @@ public final class LimitedRun {
      * @param isDoneElsewhere returns true if another instance has lifted its limit
      */
     public void process(boolean closesWindows, BooleanSupplier isDoneElsewhere) throws InterruptedException {
-        var kinds = new InputKinds(parts, false);
+        var kinds = new InputKinds(parts);
         new ReplayOrder(parts, kinds, instance.logClient(), apps)
                 .onRowsCopied(kinds.mergedEvents().isEmpty());
         drain(List.of(), Goal.END, isDoneElsewhere);

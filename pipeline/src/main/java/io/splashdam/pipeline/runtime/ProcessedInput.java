@@ -56,10 +56,15 @@ final class ProcessedInput {
         return Math.min(newestMs, System.currentTimeMillis());
     }
 
-    /** Does the same for the events that look up rows. A file of yesterday has to find its rows beside live events, so sources decide. */
-    long newestEventMs(Collection<String> topics) {
-        long ofSourcesMs = newestMs(topics.stream().filter(kinds::isCopied).toList());
-        return ofSourcesMs != LoadHeader.NONE ? ofSourcesMs : newestMs(topics);
+    /**
+     * Does the same for the events that look up rows. Producers do not count beside a source of old events, because a file of
+     * yesterday has to find its rows too.
+     */
+    long newestEventMs() {
+        Set<String> all = kinds.joinedEvents();
+        boolean hasOldEvents =
+                newestMs(all.stream().filter(kinds::copiesOldEvents).toList()) != LoadHeader.NONE;
+        return newestMs(hasOldEvents ? all.stream().filter(kinds::isCopied).toList() : all);
     }
 
     /** Returns true if a reader has not committed all records of some topics. Ignores global tables, which have no commits. */

@@ -62,11 +62,11 @@ final class ReplayOrder {
         this.boundaries = new RunBoundaries(logClient, parts.id());
         this.running = running;
         this.events = parts.applications().stream().anyMatch(ReplayOrder::isByTime)
-                ? inputs(kinds.joiningEvents())
+                ? inputs(kinds.joinedEvents())
                 : List.of();
         this.rows = events.isEmpty() ? List.of() : inputs(kinds.joinedRows());
         this.inputs = Stream.concat(rows.stream(), events.stream()).toList();
-        this.needsEventTimes = topics(events).stream().anyMatch(kinds::needsEventTimes);
+        this.needsEventTimes = kinds.needsEventTimes();
         this.copiedBeforeMs = copiedMs();
     }
 
@@ -172,7 +172,7 @@ final class ReplayOrder {
      * @param rowsComeAlone true if the new rows of producers precede all new events. Otherwise they are merged by time
      */
     private void addBoundary(long earlierMs, boolean rowsComeAlone, ProcessedInput processed) {
-        long rowsMs = Math.max(processed.newestEventMs(topics(events)), Math.max(earlierMs, lastMs())) + 1;
+        long rowsMs = Math.max(processed.newestEventMs(), Math.max(earlierMs, lastMs())) + 1;
         List<Input> moved = rows.stream()
                 .filter(input -> rowsComeAlone && kinds.hasRowsOfProducers(input.topic()))
                 .filter(input -> kinds.onlyFillsTables(input.topic()) && hasNewRecords(List.of(input), processed))

@@ -29,10 +29,9 @@ public final class RowTimes {
     private final boolean isNewPipeline;
     private final Set<String> newTopics;
 
-    /** Without such events, the timestamps give the right order. */
-    private final Set<String> oldEvents;
-
+    /** {@link LoadHeader#NONE} if no events look up the rows. */
     private final long afterEventsMs;
+
     private final Map<String, List<Header>> ofStart = new HashMap<>();
     private final boolean movesLiveRows;
 
@@ -50,9 +49,8 @@ public final class RowTimes {
                 parts.applications().stream().allMatch(app -> isNew(app.config().applicationId()));
         this.newTopics =
                 kinds.topics(topic -> kinds.isCopied(topic) && (isNewPipeline || !logClient.hasRecords(topic)));
-        this.oldEvents = kinds.oldEvents();
         var processed = new ProcessedInput(parts, kinds, logClient);
-        this.afterEventsMs = oldEvents.isEmpty() ? NONE : processed.newestEventMs(oldEvents) + 1;
+        this.afterEventsMs = kinds.joinedEvents().isEmpty() ? NONE : processed.newestEventMs() + 1;
         kinds.rows().forEach(topic -> ofStart.put(topic, headers(kinds, topic, startMs(topic, processed))));
         this.movesLiveRows = kinds.movesLiveRows();
         this.beforeWindows = kinds.topics(kinds::movesThroughWindows);
@@ -102,7 +100,7 @@ public final class RowTimes {
 
     /** Returns true if all rows precede even the oldest event. Each process of a start finds the same. */
     boolean precedeAllEvents() {
-        return isNewPipeline && kinds.rows().stream().allMatch(kinds::canMoveInTime);
+        return kinds.rows().stream().allMatch(topic -> isNewPipeline && kinds.canMoveInTime(topic));
     }
 
     /** Returns the headers for the existing data that a source or plugin copies into a topic. */
@@ -115,9 +113,9 @@ public final class RowTimes {
         if (movesLiveRows) {
             var processed = new ProcessedInput(parts, kinds, logClient);
             // The rows must not overtake unread events.
-            if (!processed.hasBacklog(oldEvents)) {
+            if (!processed.hasBacklog(kinds.joinedEvents())) {
                 beforeLiveRows.run();
-                return headers(kinds, topic, Math.max(afterEventsMs, processed.newestMs(oldEvents) + 1));
+                return headers(kinds, topic, Math.max(afterEventsMs, processed.newestMs(kinds.joinedEvents()) + 1));
             }
         }
         return headers(kinds, topic, beforeWindows.contains(topic) ? System.currentTimeMillis() : NONE);

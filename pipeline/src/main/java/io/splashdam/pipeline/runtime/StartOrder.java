@@ -50,7 +50,7 @@ final class StartOrder {
         this.logClient = instance.logClient();
         this.hold = instance.connectors().hold();
         this.isEnding = isEnding;
-        this.kinds = new InputKinds(parts, isEnding);
+        this.kinds = new InputKinds(parts);
         this.replayOrder = new ReplayOrder(parts, kinds, logClient, instance.apps());
     }
 
@@ -74,10 +74,10 @@ final class StartOrder {
         boolean canRunNow = events.isEmpty() || hasOnlyRows(incomplete);
         replayOrder.onRowsCopied(canRunNow);
         if (events.isEmpty()) {
-            tables.processRows(kinds.hasEarlierEvents() && !times.precedeAllEvents());
+            tables.processRows(kinds.hasOldEvents() && !times.precedeAllEvents());
             return;
         }
-        if (canRunNow && !times.precedeAllEvents() && !kinds.rows().isEmpty()) {
+        if (canRunNow && !times.precedeAllEvents()) {
             tables.processRows(true);
             instance.apps().forEach(app -> app.streams().pause());
         }
