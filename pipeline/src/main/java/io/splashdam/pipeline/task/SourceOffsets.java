@@ -62,7 +62,7 @@ public final class SourceOffsets {
     /**
      * Describes the rows of a joined table that a source has copied.
      *
-     * @param newestMs their greatest logical time (ADR 179)
+     * @param newestMs their greatest logical time (ADR 224)
      * @param hasLaterRows true if it has copied rows after its first load (ADR 184)
      */
     private record Rows(long newestMs, boolean hasLaterRows) {}

@@ -205,7 +205,7 @@ public record StoredApplication(LogClient logClient, String id) {
         var unused = hasBeenReset();
     }
 
-    /** Records how far the application has come before a reset, so that the rows of its next start follow these events (ADR 173). */
+    /** Records how far the application has come before a reset, so that the rows of its next start follow these events (ADR 224). */
     public void keepProgress() {
         mark(InputHistory.read(logClient, id).entries());
     }

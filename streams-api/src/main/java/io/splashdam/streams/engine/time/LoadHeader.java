@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes and reads the two headers of the records that sources copy. One names the {@link Load} of a record (ADR 177).
- * The other gives a row its logical time, because its timestamp only says when it was read (ADR 169). The first byte
+ * The other gives a row its logical time, because its timestamp only says when it was read (ADR 224). The first byte
  * is no version of a {@link PositionHeader}, so these records have no writer.
  *
  * <pre>
