@@ -73,16 +73,15 @@ final class StartOrder {
         copy(kinds.rows(), times);
         boolean canRunNow = events.isEmpty() || hasOnlyRows(incomplete);
         replayOrder.onRowsCopied(canRunNow);
-        if (events.isEmpty()) {
-            tables.processRows(kinds.hasOldEvents() && !times.precedeAllEvents());
-            return;
+        boolean canMissRows = kinds.hasOldEvents() && !times.precedeAllEvents();
+        if (events.isEmpty() || (canRunNow && canMissRows)) {
+            tables.processRows(canMissRows);
         }
-        if (canRunNow && !times.precedeAllEvents()) {
-            tables.processRows(true);
+        if (!events.isEmpty()) {
             instance.apps().forEach(app -> app.streams().pause());
+            copy(events, times);
+            tables.resumeAfter(kinds.topics(topic -> kinds.rows().contains(topic) || events.contains(topic)));
         }
-        copy(events, times);
-        tables.resumeAfter(kinds.topics(topic -> kinds.rows().contains(topic) || events.contains(topic)));
     }
 
     /** Lets the sources of some topics copy their existing data. The applications stay paused. */
