@@ -4,7 +4,6 @@ import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.FailedRecord;
-import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.util.Map;
 
 /**
@@ -39,7 +38,7 @@ record SkipLog(LogClient logClient, PipelineRecords records) {
     }
 
     private void createTopic(SupervisedPart part) {
-        logClient.createTopicIfAbsent(part.deadLetterTopic(), 1, EventTimeTopics.settings(Map.of()));
+        logClient.createTopicIfAbsent(part.deadLetterTopic(), 1, LogClient.forEventTimes(Map.of()));
     }
 
     /** A topic that has been created again has other records at the same offsets. */

@@ -10,7 +10,6 @@ import io.splashdam.pipeline.definition.UnknownApplication;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import io.splashdam.streams.engine.pipeline.TopologyOutline;
 import java.nio.file.Path;
@@ -55,11 +54,9 @@ public record Request(
      */
     static Request of(LogClient log, String id, Path stateDirectory, Duration timeout, Consumer<String> progress) {
         Cluster cluster = new Cluster(log);
-        Set<String> topics = cluster.topics();
         Set<String> inputs = new TreeSet<>(cluster.topicsReadBy(id));
         if (inputs.isEmpty()
-                && !topics.contains(id + StoredApplication.DEFINITIONS)
-                && !topics.contains(ResetMarker.topicOf(id))
+                && !cluster.application(id).hasRecords()
                 && !cluster.admin().groups().containsKey(id)) {
             throw new PipelineException(
                     Reason.NOT_FOUND, "there is no application " + id + "; `splashdam groups --list` shows the ids");

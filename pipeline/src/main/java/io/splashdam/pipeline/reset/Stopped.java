@@ -4,12 +4,11 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PluginDefinition;
-import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetState;
+import io.splashdam.streams.engine.pipeline.StoredApplication.LocalStores;
 import io.splashdam.streams.engine.plan.StartFailure;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -39,7 +38,7 @@ public final class Stopped implements AutoCloseable {
     private final Cluster cluster;
     private final Request request;
     private final List<Part> selected;
-    private final Map<String, StateDirectory> locked = new HashMap<>();
+    private final Map<String, LocalStores> locked = new HashMap<>();
 
     public Stopped(Request request, List<Part> selected) {
         this.cluster = request.cluster();
@@ -90,7 +89,7 @@ public final class Stopped implements AutoCloseable {
             // An instance may have started before it could see the marker.
             fence();
             action.run();
-            ids.stream().map(locked::get).filter(Objects::nonNull).forEach(StateDirectory::clean);
+            ids.stream().map(locked::get).filter(Objects::nonNull).forEach(LocalStores::delete);
         } catch (RuntimeException e) {
             Reason ofLog = LogAccessFailure.isTimeout(e) ? Reason.UNREACHABLE : Reason.FAILED;
             throw new PipelineException(
@@ -104,7 +103,7 @@ public final class Stopped implements AutoCloseable {
 
     @Override
     public void close() {
-        locked.values().forEach(StateDirectory::close);
+        locked.values().forEach(LocalStores::close);
     }
 
     /** @param known the ids of all applications and groups */
@@ -134,12 +133,10 @@ public final class Stopped implements AutoCloseable {
         };
     }
 
-    private Optional<StateDirectory> lock(Part part) {
+    private Optional<LocalStores> lock(Part part) {
         Path root = request.stateDirectory(part);
         try {
-            return Files.isDirectory(root.resolve(part.id()))
-                    ? Optional.of(StateDirectory.open(root, part.id()))
-                    : Optional.empty();
+            return cluster.application(part.id()).lockLocalStores(root);
         } catch (StartFailure e) {
             throw e.kind() == StartFailure.Kind.LOCKED_STATE_DIRECTORY
                     ? new PipelineException(

@@ -10,7 +10,6 @@ import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +70,7 @@ final class KeptInput {
         Map<String, Created> next = new TreeMap<>(created);
         for (TopicDefinition topic : missing) {
             if (topics().contains(topic.name())) {
-                next.put(topic.name(), new Created(EventTimeTopics.settings(topic.settings()), nowMs, 0));
+                next.put(topic.name(), new Created(LogClient.forEventTimes(topic.settings()), nowMs, 0));
             }
         }
         store(next);

@@ -6,8 +6,8 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.pipeline.RecordPaths.Lookup;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import io.splashdam.streams.engine.time.LoadHeader;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,7 +58,7 @@ public final class RowTimes {
 
     private boolean isNew(String applicationId) {
         return logClient.latestCommittedOffsets(applicationId).values().stream().allMatch(offset -> offset <= 0)
-                && ResetMarker.generation(logClient, applicationId).isEmpty();
+                && !new StoredApplication(logClient, applicationId).hasBeenReset();
     }
 
     /** Returns the time of the rows that this start copies, or {@link LoadHeader#NONE} if they keep their timestamps. */

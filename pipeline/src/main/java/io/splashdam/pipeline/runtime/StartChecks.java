@@ -9,9 +9,8 @@ import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
-import io.splashdam.streams.engine.plan.EventTimeTopics;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import io.splashdam.streams.engine.plan.StartFailure;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +73,7 @@ public final class StartChecks {
     public Set<String> conflicts() {
         Map<String, Integer> planned = partitionCounts(TopicPlan.creatableTopics(parts, logClient));
         Stream<String> changed = instance.apps().stream()
-                .filter(app -> !app.preview(planned).state().conflicts().isEmpty())
+                .filter(app -> app.preview(planned).hasConflicts())
                 .map(ManagedApplication::id);
         return Stream.concat(changed, new RenameCheck(parts, logClient).renamed())
                 .collect(Collectors.toSet());
@@ -85,7 +84,7 @@ public final class StartChecks {
         List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
         if (!parts.plugins().isEmpty()) {
             // Unlike our own sources, plugins do not notice that an unfinished reset has emptied their topics.
-            var unused = ResetMarker.generation(logClient, parts.id());
+            new StoredApplication(logClient, parts.id()).expectNothingPending();
         }
         try {
             instance.apps().forEach(app -> app.check(partitionCounts(missing)));
@@ -115,7 +114,7 @@ public final class StartChecks {
         KeptInput kept = keptInput();
         kept.beforeCreating(missing, System.currentTimeMillis());
         for (TopicDefinition topic : missing) {
-            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), EventTimeTopics.settings(topic.settings()));
+            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), LogClient.forEventTimes(topic.settings()));
             // An embedded broker logs it itself.
             if (logClient.host() == null) {
                 log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));

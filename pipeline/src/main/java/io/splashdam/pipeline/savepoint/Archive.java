@@ -7,9 +7,7 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.log.RowReceiver;
-import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.operator.StoredRow;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -26,7 +24,7 @@ import java.util.zip.CheckedOutputStream;
  * Stores records and their {@link Manifest} in files. Used by one thread.
  *
  * <pre>
- *   records    ( length:4 ( partition:4 timestamp:8 headers key value )* )*      the last three as in {@link StoredRow}
+ *   records    ( length:4 ( partition:4 timestamp:8 headers key value )* )*      the last four as in {@link Row#write}
  *   manifest   "splashdam savepoint VERSION", the CRC-32C of the rest, and JSON, separated by line breaks
  * </pre>
  */
@@ -53,10 +51,7 @@ abstract class Archive {
             source.accept((partition, offset, row) -> {
                 records[0]++;
                 block.writeInt(partition);
-                block.writeLong(row.timestampMs());
-                StoredRow.writeHeaders(row.headers(), block);
-                write(row.key(), block);
-                write(row.value(), block);
+                row.write(block);
                 if (block.size() >= BLOCK_BYTES) {
                     flush(block, file);
                 }
@@ -66,13 +61,6 @@ abstract class Archive {
             throw unwritable(e);
         }
         return new Manifest.Part(name, records[0], checksum.getValue());
-    }
-
-    private static void write(Field field, ByteSink block) {
-        block.writeInt(field.length());
-        if (field.length() > 0) {
-            block.write(field.bytes(), field.at(), field.length());
-        }
     }
 
     private void flush(ByteSink block, DataOutputStream file) {
@@ -94,21 +82,12 @@ abstract class Archive {
                 file.readFully(block.array());
                 while (block.hasRemaining()) {
                     int partition = block.getInt();
-                    row.reuse(block.getLong(), StoredRow.readHeaders(block), null);
-                    read(block, row.key());
-                    read(block, row.value());
-                    receiver.accept(partition, index++, row);
+                    receiver.accept(partition, index++, row.read(block));
                 }
             }
         } catch (IOException e) {
             throw damaged(FailureText.of(e));
         }
-    }
-
-    private static void read(ByteBuffer block, Field field) {
-        int length = block.getInt();
-        field.wrapBytes(block.array(), block.position(), length);
-        block.position(block.position() + Math.max(0, length));
     }
 
     /** Writes the manifest, which makes the archive complete. */

@@ -6,11 +6,10 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.pipeline.task.TopicScan;
-import io.splashdam.state.StoreShape;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.RowReceiver;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
-import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -45,8 +44,7 @@ record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
             archive.read(records, counting("writing " + topic, (partition, index, row) -> {
                 counts[partition]++;
                 if (hasWindows) {
-                    StoreShape.renumber(
-                            row.key().bytes(), row.key().at(), row.key().length(), counts[partition]);
+                    StoredApplication.renumberWindow(row, counts[partition]);
                 }
                 appender.accept(partition, index, row);
             }));
@@ -67,7 +65,7 @@ record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
         saved.topics().forEach((name, internal) -> {
             // If Kafka Streams or a user has created the topic, its settings may refuse the stored times.
             Journal.Topic topic = internal.topic();
-            Map<String, String> settings = EventTimeTopics.settings(topic.config());
+            Map<String, String> settings = LogClient.forEventTimes(topic.config());
             cluster.create(name, new Journal.Topic(topic.partitions(), topic.replicationFactor(), settings));
             append(name, internal.records(), application.hasWindows(name, saved.definitions()));
         });

@@ -65,7 +65,7 @@ final class Corrections {
         // A later deletion may have left no trace.
         if (!isSameTopic || System.currentTimeMillis() - savedAtMs >= Long.parseLong(keptMs)) {
             copier.archive().read(content, (partition, index, row) -> {
-                byte[] key = ends.size() == savedEnds.size() ? null : row.key().copyOfBytes();
+                byte[] key = ends.size() == savedEnds.size() ? null : row.keyBytes();
                 add(key == null ? partition : LogClient.partitionOf(key, ends.size()), row);
             });
         }
@@ -74,7 +74,7 @@ final class Corrections {
                 number -> isSameTopic && number < savedEnds.size() ? savedEnds.get(number) : 0,
                 ends,
                 (partition, offset, row) -> {
-                    if (isOfRows && !row.value().isNull() && keyOf(row) == null) {
+                    if (isOfRows && row.valueBytes() != null && keyOf(row) == null) {
                         keep("at " + topic + "-" + partition + " offset " + offset);
                     }
                     add(partition, row);
@@ -94,12 +94,7 @@ final class Corrections {
         byte[] value = isOfRows ? valueOf(row) : null;
         // A value with a schema begins with a zero. The sinks decode no headers.
         Header mark = Withdrawal.header(value != null && value.length > 0 && value[0] != 0 ? value : null);
-        if (key != null
-                && batch.put(
-                                key,
-                                new Change(
-                                        partition, row.timestampMs(), row.key().copyOfBytes(), mark, -1))
-                        == null) {
+        if (key != null && batch.put(key, new Change(partition, row.timestampMs(), row.keyBytes(), mark, -1)) == null) {
             batchBytes += BYTES_PER_KEY + 2L * key.remaining() + (value == null ? 0 : value.length);
         }
         if (batchBytes > MAX_BATCH_BYTES) {
@@ -143,7 +138,7 @@ final class Corrections {
             copier.archive().read(content, (partition, index, row) -> {
                 Change change = batch.get(keyOf(row));
                 if (change != null && change.saved == index) {
-                    boolean isSameKey = Arrays.equals(change.key, row.key().copyOfBytes());
+                    boolean isSameKey = Arrays.equals(change.key, row.keyBytes());
                     appender.accept(
                             isSameKey ? change.partition : partition,
                             0,
@@ -155,7 +150,7 @@ final class Corrections {
     }
 
     private @Nullable ByteBuffer keyOf(Row row) {
-        byte[] key = row.key().copyOfBytes();
+        byte[] key = row.keyBytes();
         if (rows != null) {
             String name = rows.of(key, valueOf(row));
             key = name == null ? null : name.getBytes(StandardCharsets.UTF_8);
@@ -164,8 +159,7 @@ final class Corrections {
     }
 
     private static byte @Nullable [] valueOf(Row row) {
-        return row.value().isNull()
-                ? Withdrawal.undoneValue(row.headers())
-                : row.value().copyOfBytes();
+        byte[] value = row.valueBytes();
+        return value == null ? Withdrawal.undoneValue(row.headers()) : value;
     }
 }

@@ -52,8 +52,9 @@ final class TopicArchive extends Archive {
     OutputStream create(String name) {
         Appender appender = new Appender(cluster, topic);
         int partition = name.equals(MANIFEST) ? 1 : 0;
-        Row row =
-                Row.reusable().wrap(name.getBytes(StandardCharsets.UTF_8), null, System.currentTimeMillis(), List.of());
+        byte[] key = name.getBytes(StandardCharsets.UTF_8);
+        long nowMs = System.currentTimeMillis();
+        Row row = Row.reusable();
         return new BufferedOutputStream(new OutputStream() {
             @Override
             public void write(int value) {
@@ -63,16 +64,15 @@ final class TopicArchive extends Archive {
             @Override
             public void write(byte[] bytes, int at, int length) {
                 for (int done = 0; done < length; done += 2 * BLOCK_BYTES) {
-                    row.value().wrapBytes(bytes, at + done, Math.min(2 * BLOCK_BYTES, length - done));
-                    appender.accept(partition, 0, row);
+                    byte[] value = Arrays.copyOfRange(bytes, at + done, at + Math.min(done + 2 * BLOCK_BYTES, length));
+                    appender.accept(partition, 0, row.wrap(key, value, nowMs, List.of()));
                 }
             }
 
             @Override
             public void close() {
                 try (appender) {
-                    row.value().wrapBytes(null);
-                    appender.accept(partition, 0, row);
+                    appender.accept(partition, 0, row.wrap(key, null, nowMs, List.of()));
                     appender.finish();
                 }
             }

@@ -135,17 +135,22 @@ final class DeadLetters {
             log.warn("Connector {} truncates the dead letter of {}, which does not fit {}", connector, place, topic);
             headers.removeIf(header -> !header.key().startsWith(PREFIX));
             headers.add(header("truncated", "true"));
-            truncate(row, output);
+            truncate(row, key, value, output);
         }
         output.append(0, row);
     }
 
     /** Halves the key or the value, whichever is longer, until the topic accepts the record. */
-    private static void truncate(Row row, TopicOutput output) {
-        while (output.refusal(row) != null
-                && (row.key().length() > 0 || row.value().length() > 0)) {
-            var longer = row.key().length() > row.value().length() ? row.key() : row.value();
-            longer.wrapBytes(Arrays.copyOf(longer.bytes(), longer.length() / 2));
+    private static void truncate(Row row, byte @Nullable [] key, byte @Nullable [] value, TopicOutput output) {
+        if (output.refusal(row.wrap(key, value, row.timestampMs(), row.headers())) == null) {
+            return;
+        }
+        int keyBytes = key == null ? 0 : key.length;
+        int valueBytes = value == null ? 0 : value.length;
+        if (keyBytes > valueBytes) {
+            truncate(row, Arrays.copyOf(key, keyBytes / 2), value, output);
+        } else if (valueBytes > 0) {
+            truncate(row, key, Arrays.copyOf(value, valueBytes / 2), output);
         }
     }
 }

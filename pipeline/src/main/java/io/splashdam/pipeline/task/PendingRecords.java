@@ -39,8 +39,8 @@ final class PendingRecords {
                 batch.partition(),
                 batch.offset(index),
                 row.timestampMs(),
-                row.key().copyOfBytes(),
-                row.value().copyOfBytes(),
+                row.keyBytes(),
+                row.valueBytes(),
                 PositionHeader.remove(row.headers()),
                 topicId);
         records.add(record);

@@ -24,7 +24,6 @@ import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.pipeline.GroupOffsets;
-import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.time.LineHeader;
 import java.io.IOException;
@@ -238,7 +237,7 @@ public final class SinkTask extends ConnectorTask {
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
             logClient.createTopicIfAbsent(
-                    deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
+                    deadLetterTopic, 1, LogClient.forEventTimes(settings.deadLetterTopicConfig()));
         }
         OutputTransaction opened = logClient.transaction(group, "sink");
         transaction = opened;

@@ -12,7 +12,6 @@ import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
 import io.splashdam.streams.engine.time.LoadHeader;
@@ -139,11 +138,11 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         if (connector.traits().contains(SourceConnector.Trait.COMPACTED)) {
             topicConfig.putIfAbsent("cleanup.policy", "compact");
         }
-        logClient.createTopicIfAbsent(topic, settings.topicPartitions(), EventTimeTopics.settings(topicConfig));
+        logClient.createTopicIfAbsent(topic, settings.topicPartitions(), LogClient.forEventTimes(topicConfig));
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
             logClient.createTopicIfAbsent(
-                    deadLetterTopic, 1, EventTimeTopics.settings(settings.deadLetterTopicConfig()));
+                    deadLetterTopic, 1, LogClient.forEventTimes(settings.deadLetterTopicConfig()));
         }
         OutputTransaction opened = reception != null
                 ? reception.transaction(applicationId, "source-" + name)

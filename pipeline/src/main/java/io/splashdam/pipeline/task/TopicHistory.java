@@ -37,11 +37,6 @@ public record TopicHistory(LogClient logClient, String topic) implements SourceH
 
     /** Returns a copy of a record that a {@link TopicScan} has read. */
     public static SourceRecord recordOf(int partition, Row row) {
-        return new SourceRecord(
-                partition,
-                row.timestampMs(),
-                row.key().copyOfBytes(),
-                row.value().copyOfBytes(),
-                row.headers());
+        return new SourceRecord(partition, row.timestampMs(), row.keyBytes(), row.valueBytes(), row.headers());
     }
 }

@@ -13,6 +13,8 @@ import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.task.JoinPlacement;
 import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -23,6 +25,28 @@ public final class StartPreview {
     private final Planning.Start start;
     private final Set<String> plannedTopics;
 
+    /** Describes the tasks. {@code text} explains all of it to people. */
+    public record Tasks(
+            int maxInstances,
+            int threads,
+            int workingThreads,
+            List<Stage> stages,
+            List<String> findings,
+            String text) {}
+
+    /** Describes a sub-topology like {@link ExecutionPlan.Stage}. */
+    public record Stage(
+            int id,
+            int tasks,
+            List<String> reads,
+            Map<String, String> inserted,
+            List<String> calls,
+            List<String> writes,
+            List<String> costs) {}
+
+    /** Describes what happens to a store or a topic, which messages call {@code label}. The outcome is in lower case. */
+    public record Change(String name, String label, String outcome, boolean isConflict, String problem) {}
+
     StartPreview(Planning planning, InstanceContext context, Map<String, Integer> planned) {
         this.context = context;
         this.start = planning.examine(planned);
@@ -31,6 +55,47 @@ public final class StartPreview {
                 plan().topology(),
                 context.settings().serdes(),
                 plan().exchange().omitsValues());
+    }
+
+    public String applicationId() {
+        return context.applicationId();
+    }
+
+    public Tasks tasks() {
+        ExecutionPlan plan = plan();
+        List<Stage> stages = plan.stages().stream()
+                .map(it ->
+                        new Stage(it.id(), it.tasks(), it.reads(), it.inserted(), it.calls(), it.writes(), it.costs()))
+                .toList();
+        return new Tasks(
+                plan.maxInstances(),
+                plan.threads().setting().count(),
+                plan.threads().working(),
+                stages,
+                plan.findings(),
+                plan.explain());
+    }
+
+    public List<Change> changes() {
+        StatePlan state = state();
+        return state.changes().stream()
+                .map(change -> new Change(
+                        change.name(),
+                        change.label(),
+                        change.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                        state.conflicts().contains(change),
+                        change.problem()))
+                .toList();
+    }
+
+    /** Returns true if the topology does not match the state, so that a start would be refused. */
+    public boolean hasConflicts() {
+        return !state().conflicts().isEmpty();
+    }
+
+    /** Explains the conflicts. {@code keyPrefix} precedes the settings that it names, and {@code firstRemedy} its own remedies. */
+    public String explainConflicts(String keyPrefix, String firstRemedy) {
+        return state().explanation(keyPrefix, firstRemedy);
     }
 
     public ExecutionPlan plan() {

@@ -6,6 +6,7 @@ import io.splashdam.broker.console.PushedReports;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -113,6 +114,11 @@ public interface LogClient extends LogConnection {
      * @param config topic settings by their Kafka names. It may also contain {@link #REPLICATION_FACTOR}
      */
     void createTopicIfAbsent(String topic, int partitions, Map<String, String> config);
+
+    /** Returns the settings of a new topic for records with event times, which may lie in the future (ADR 178). */
+    static Map<String, String> forEventTimes(Map<String, String> config) {
+        return EventTimeTopics.settings(config);
+    }
 
     /** Adds partitions to an existing topic unless it has that many. Returns when {@link #partitionCount} includes them. */
     default void growTopic(String topic, int partitions) {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.state.ByteSink;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +107,32 @@ public final class Row {
         key.wrapBytes(nextKey);
         value.wrapBytes(nextValue);
         return reuse(nextTimestampMs, nextHeaders, null);
+    }
+
+    /** Returns a copy of the key of a serialized record, or null. */
+    public byte @Nullable [] keyBytes() {
+        return key.copyOfBytes();
+    }
+
+    /** Returns a copy of the value of a serialized record, or null. */
+    public byte @Nullable [] valueBytes() {
+        return value.copyOfBytes();
+    }
+
+    /** Writes the timestamp (8 bytes) of a serialized record, and then its headers, key and value as {@link StoredRow} does. */
+    public void write(ByteSink into) {
+        into.writeLong(timestampMs);
+        StoredRow.writeHeaders(headers, into);
+        StoredRow.writeSized(key, into);
+        StoredRow.writeSized(value, into);
+    }
+
+    /** Makes a {@link #reusable} row refer to the next record that {@link #write} has written to a buffer with an array. */
+    public Row read(ByteBuffer from) {
+        reuse(from.getLong(), StoredRow.readHeaders(from), null);
+        StoredRow.wrapSized(from, key);
+        StoredRow.wrapSized(from, value);
+        return this;
     }
 
     /** Returns the input record that has caused this one, or null if there is none. */

@@ -50,6 +50,20 @@ public final class StoredRow {
         }
     }
 
+    static void writeSized(Field serialized, ByteSink into) {
+        into.writeInt(serialized.length());
+        if (serialized.length() > 0) {
+            into.write(serialized.bytes(), serialized.at(), serialized.length());
+        }
+    }
+
+    /** Reads like {@link #readSized}, without a copy. */
+    static void wrapSized(ByteBuffer from, Field reusable) {
+        int length = from.getInt();
+        reusable.wrapBytes(from.array(), from.position(), length);
+        from.position(from.position() + Math.max(0, length));
+    }
+
     static void writeText(@Nullable String text, ByteSink into) {
         writeSized(text == null ? null : text.getBytes(StandardCharsets.UTF_8), into);
     }

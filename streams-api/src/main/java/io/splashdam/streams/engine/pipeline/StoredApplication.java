@@ -2,10 +2,12 @@ package io.splashdam.streams.engine.pipeline;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.failure.FormatVersion;
+import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.changes.StoreDefinition;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.input.InputRows;
+import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogClient;
@@ -13,14 +15,18 @@ import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.ResetState;
 import io.splashdam.streams.engine.operator.ReplayTarget;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.topology.CallStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
@@ -29,8 +35,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reads and changes what the log holds for an application: its internal topics, the definitions of its stores, its commits, and
- * the progress of its last reset. It needs no topology, and keeps no state. The application must be stopped while it is changed.
+ * Reads and changes what is stored for an application: its internal topics, the definitions of its stores, its commits, its local
+ * stores, and the progress of its last reset. It needs no topology, and keeps no state. The application must be stopped while it is changed.
  */
 public record StoredApplication(LogClient logClient, String id) {
     /** Follows the application id in the name of the topic with the {@link #definitions}. */
@@ -58,6 +64,12 @@ public record StoredApplication(LogClient logClient, String id) {
         return topic.equals(id + DEFINITIONS)
                 || topic.equals(id + ProgressTopic.SUFFIX)
                 || topic.equals(id + ResetMarker.RESCALE_SUFFIX);
+    }
+
+    /** Returns true if the log has the {@link #definitions} or the {@link #state} of the application. */
+    public boolean hasRecords() {
+        Set<String> topics = logClient.topics();
+        return topics.contains(id + DEFINITIONS) || topics.contains(ResetMarker.topicOf(id));
     }
 
     /** Returns the topic in which a rescale collects the new state. */
@@ -116,6 +128,12 @@ public record StoredApplication(LogClient logClient, String id) {
         String store = topic.substring(id.length() + 1, topic.lastIndexOf('-'));
         String kind = StoreDefinition.parse(definitions.getOrDefault(store, "")).get(StoreDefinition.KIND);
         return topic.endsWith(CHANGELOG) && kind.equals("window");
+    }
+
+    /** Gives a record of such a changelog another sequence number, by changing the bytes of its key. */
+    public static void renumberWindow(Row record, long number) {
+        StoreShape.renumber(
+                record.key().bytes(), record.key().at(), record.key().length(), number);
     }
 
     /** Returns the stores that have no changelog of their own, and for each of them whether its input topic restores it. */
@@ -177,6 +195,37 @@ public record StoredApplication(LogClient logClient, String id) {
     /** Returns the same progress in a copy of the records, in which each of the {@linkplain #offsetsOf offsets} has another value. */
     public static Commit inCopy(Commit commit, LongUnaryOperator offsetInCopy) {
         return new InputRows(commit).inCopy(offsetInCopy);
+    }
+
+    // ---------------------------------------------------------------- local stores
+
+    /** Holds the lock of a state directory, so that no instance can start in it. */
+    public static final class LocalStores implements AutoCloseable {
+        private final StateDirectory directory;
+
+        private LocalStores(StateDirectory directory) {
+            this.directory = directory;
+        }
+
+        public void delete() {
+            directory.clean();
+        }
+
+        @Override
+        public void close() {
+            directory.close();
+        }
+    }
+
+    /**
+     * Locks the stores that the application has below a {@code state.dir}, if it has any.
+     *
+     * @throws StartFailure if an instance uses them, or they are not writable or have a newer format
+     */
+    public Optional<LocalStores> lockLocalStores(Path root) {
+        return Files.isDirectory(root.resolve(id))
+                ? Optional.of(new LocalStores(StateDirectory.open(root, id)))
+                : Optional.empty();
     }
 
     // ---------------------------------------------------------------- resets
