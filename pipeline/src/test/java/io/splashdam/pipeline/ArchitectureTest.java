@@ -5,14 +5,92 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Set;
+import java.util.TreeSet;
 
 @AnalyzeClasses(packages = "io.splashdam.pipeline", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+    private static final String ENGINE = "io.splashdam.streams.engine.";
+    private static final int MAX_ENGINE_CLASSES = 40;
+
+    /** The classes of the engine that this module may use, with their nested types (ADR 225). */
+    private static final Set<String> ENGINE_CLASSES = Set.of(
+            // The interface that the engine has for pipelines. Its package-info describes it.
+            "pipeline.ApplicationTotals",
+            "pipeline.GroupOffsets",
+            "pipeline.ManagedApplication",
+            "pipeline.RecordPaths",
+            "pipeline.SerdeFormat",
+            "pipeline.StoredApplication",
+            "pipeline.SubTopologyOrder",
+            "pipeline.TopologyCode",
+            "pipeline.TopologyOutline",
+            // What a ManagedApplication returns.
+            "app.StartPreview",
+            "app.Supervision",
+            "changes.Rescaling",
+            "time.ReplayTimes",
+            // The ports of the log.
+            "log.Election",
+            "log.HostBroker",
+            "log.InputLimit",
+            "log.LogAdmin",
+            "log.LogClient",
+            // Reading and writing records.
+            "log.CompactedTopic",
+            "log.OutputTransaction",
+            "log.RecordSource",
+            "log.RowReceiver",
+            "log.SourceBatch",
+            "operator.Row",
+            "task.Outputs",
+            // Failures.
+            "log.CommitFailure",
+            "log.LogAccessFailure",
+            "operator.FailedRecord",
+            "plan.StartFailure",
+            // Formats that one side writes and the other side reads.
+            "log.InputHistory",
+            "log.LoadLog",
+            "log.LoadState",
+            "log.ResetState",
+            "time.LineHeader",
+            "time.LoadHeader",
+            "time.PositionHeader",
+            // The progress of a reader, which sinks report as applications do.
+            "commit.EndOffsetCheck",
+            "metrics.InputLags",
+            "metrics.ThisProcess",
+            // The order of parts, which is also that of sub-topologies.
+            "graph.WritersFirst");
+
+    /** If this fails, give a class of {@code engine.pipeline} a method that answers the question in plain values. */
+    @ArchTest
+    static void onlyListedClassesOfTheEngineAreUsed(JavaClasses classes) {
+        Set<String> violations = new TreeSet<>();
+        Set<String> unused = new TreeSet<>(ENGINE_CLASSES);
+        classes.forEach(from -> from.getDirectDependenciesFromSelf().forEach(dependency -> {
+            String name = dependency.getTargetClass().getBaseComponentType().getName();
+            if (name.startsWith(ENGINE)) {
+                String topLevel = name.substring(ENGINE.length()).replaceFirst("[$].*", "");
+                unused.remove(topLevel);
+                if (!ENGINE_CLASSES.contains(topLevel)) {
+                    violations.add(dependency.getDescription());
+                }
+            }
+        }));
+        assertThat(violations).isEmpty();
+        assertThat(unused).as("the listed classes that are no longer used").isEmpty();
+        assertThat(ENGINE_CLASSES).hasSizeLessThanOrEqualTo(MAX_ENGINE_CLASSES);
+    }
+
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
             slices().matching("io.splashdam.pipeline.(*)..").should().beFreeOfCycles();

@@ -39,7 +39,7 @@ record CopyHeader(long formerOffset, boolean isReplaced) {
 
     /** Returns the headers of a record as its writer has made them. The load that it may name is over. */
     static List<Header> remove(List<Header> headers) {
-        return of(headers) == null && LoadHeader.load(headers) == null ? headers : headers.subList(1, headers.size());
+        return of(headers) == null && !LoadHeader.namesLoad(headers) ? headers : headers.subList(1, headers.size());
     }
 
     /** Returns the headers for the copy of a record. */

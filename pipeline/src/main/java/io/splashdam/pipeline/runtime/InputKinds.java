@@ -5,7 +5,6 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PluginDefinition;
-import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.pipeline.RecordPaths;
 import io.splashdam.streams.engine.pipeline.RecordPaths.Lookup;
 import java.util.Collection;
@@ -14,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Divides the inputs of a pipeline into rows and events (ADR 224). <i>Rows</i> have no event times, and fill a table that other records
@@ -162,23 +160,14 @@ public final class InputKinds {
 
     /** Returns the other inputs that the records of a topic look up. */
     public List<String> lookedUpBy(String topic) {
-        return lookups(topic).map(Lookup::topic).toList();
+        return paths.otherLookups(topic, other -> !isOutput(other))
+                .map(Lookup::topic)
+                .toList();
     }
 
-    private Stream<Lookup> lookups(String topic) {
-        return paths.lookups(topic).stream().filter(other -> !other.topic().equals(topic) && !isOutput(other.topic()));
-    }
-
-    /**
-     * Returns the inputs that have to precede the records of a topic: those that it looks up, those that these look up, and so on.
-     * Inputs that are merged before a join look up each other, so the result then has the topic itself.
-     */
+    /** Returns the inputs that have to precede the records of a topic. */
     Set<Lookup> predecessors(String topic) {
-        return Reachable.from(lookupsOfStream(topic).toList(), other -> lookupsOfStream(other.topic()));
-    }
-
-    private Stream<Lookup> lookupsOfStream(String topic) {
-        return paths.isTableBesideStream(topic) ? Stream.empty() : lookups(topic);
+        return paths.predecessors(topic, other -> !isOutput(other));
     }
 
     /** Returns true if a topic has to be copied after another one. */

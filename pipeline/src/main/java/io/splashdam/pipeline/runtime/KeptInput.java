@@ -2,7 +2,6 @@ package io.splashdam.pipeline.runtime;
 
 import static io.splashdam.pipeline.definition.PipelineSettings.KEEP_INPUT;
 import static io.splashdam.pipeline.runtime.TopicRetention.CLEANUP;
-import static io.splashdam.streams.engine.plan.EventTimeTopics.AFTER_MAX_MS;
 
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
@@ -27,6 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class KeptInput {
     private static final Logger log = LoggerFactory.getLogger(KeptInput.class);
+    private static final String AFTER_MAX_MS = "message.timestamp.after.max.ms";
     private static final RecordType<Stored> TYPE = RecordType.of("kept-input", Stored.class);
 
     private final TopicRetention retention;

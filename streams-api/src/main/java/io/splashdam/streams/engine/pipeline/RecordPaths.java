@@ -15,6 +15,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -164,6 +165,21 @@ public final class RecordPaths {
     public boolean isJoinedByAnotherApplication(String topic) {
         return !readers(topic)
                 .containsAll(applicationsOf(affected(sources(topic)).stream().filter(Node::mayJoin)));
+    }
+
+    /**
+     * Returns the inputs that have to precede the records of a topic: those that it looks up, those that these look up, and so on.
+     * Inputs that are merged before a join look up each other, so the result then has the topic itself.
+     */
+    public Set<Lookup> predecessors(String topic, Predicate<String> isInput) {
+        Function<String, Stream<Lookup>> ofStream =
+                each -> isTableBesideStream(each) ? Stream.empty() : otherLookups(each, isInput);
+        return Reachable.from(ofStream.apply(topic).toList(), other -> ofStream.apply(other.topic()));
+    }
+
+    /** Returns the {@link #lookups} of other topics that are inputs. */
+    public Stream<Lookup> otherLookups(String topic, Predicate<String> isInput) {
+        return lookups(topic).stream().filter(other -> !other.topic().equals(topic) && isInput.test(other.topic()));
     }
 
     /** Returns the topics that affect the joins which the records of a topic pass. That includes the topic itself. */

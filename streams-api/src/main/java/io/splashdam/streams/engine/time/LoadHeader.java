@@ -39,6 +39,11 @@ public final class LoadHeader {
         return new RecordHeader(PositionHeader.KEY, value.array());
     }
 
+    /** Returns true if the first header of a record names a load. */
+    public static boolean namesLoad(List<Header> headers) {
+        return load(headers) != null;
+    }
+
     /** Returns the load that a record names, or null. */
     public static @Nullable Load load(List<Header> headers) {
         if (headers.isEmpty() || !PositionHeader.KEY.equals(headers.get(0).key())) {
