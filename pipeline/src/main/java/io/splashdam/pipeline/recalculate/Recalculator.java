@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
@@ -51,6 +52,10 @@ final class Recalculator {
         Set<String> applications =
                 plan.parts().stream().filter(Part::isApplication).map(Part::id).collect(Collectors.toSet());
         ResetOperation.ofRecalculation(applications, plan.emptied()).run(request);
+        // A plain sink does not notice that the positions in its target belong to the deleted topics.
+        plan.parts().stream()
+                .filter(part -> part.sink() != null && !(part.sink() instanceof ReplacingSinkConnector))
+                .forEach(sink -> startOver(sink, plan.emptied(), request));
         if (!plan.rewritten().isEmpty()) {
             // The sources write their dead letters meanwhile, and the applications need the new beginnings afterwards.
             rewriteInputs(plan, wait);

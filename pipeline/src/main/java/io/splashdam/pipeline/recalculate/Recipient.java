@@ -7,6 +7,7 @@ import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.task.OmittedOffsets;
+import io.splashdam.pipeline.task.SinkProgress;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.io.IOException;
@@ -78,8 +79,8 @@ record Recipient(
             return log.admin().setShareGroupOffsets(group, offsets);
         }
         Map<TopicPartition, Commit> commits = new HashMap<>();
-        offsets.forEach(
-                (partition, offset) -> commits.put(partition, new OmittedOffsets(0, offset).addTo(Commit.at(offset))));
+        offsets.forEach((partition, offset) ->
+                commits.put(partition, new OmittedOffsets(0, offset).addTo(SinkProgress.voidingTarget(offset))));
         log.admin().setOffsets(group, commits);
         return true;
     }

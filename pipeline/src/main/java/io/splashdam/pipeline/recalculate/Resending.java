@@ -6,6 +6,7 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.task.OmittedOffsets;
+import io.splashdam.pipeline.task.SinkProgress;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.util.HashMap;
@@ -86,7 +87,9 @@ record Resending(List<Recipient> recipients) {
                 // Kafka Connect overwrites the metadata, so a plugin gets its whole topics.
                 if (beginning != null && (omitted.isUnsent() || !recipient.isOwnSink())) {
                     commits.put(
-                            partition, new OmittedOffsets(omitted.end(), commit.offset()).addTo(Commit.at(beginning)));
+                            partition,
+                            new OmittedOffsets(omitted.end(), commit.offset())
+                                    .addTo(SinkProgress.voidingTarget(beginning)));
                 }
             });
             if (!commits.isEmpty()) {

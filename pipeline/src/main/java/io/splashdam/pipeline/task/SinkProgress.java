@@ -66,11 +66,15 @@ public final class SinkProgress {
     /** Lets a stopped sink write some partitions from their beginning, even if its target has stored later positions. */
     public static void startOver(LogClient logClient, String group, List<TopicPartition> partitions) {
         Map<TopicPartition, Commit> commits = new HashMap<>();
-        partitions.forEach(each ->
-                commits.put(each, Commit.at(logClient.beginningOffset(each)).with(START_OVER, 1)));
+        partitions.forEach(each -> commits.put(each, voidingTarget(logClient.beginningOffset(each))));
         if (!commits.isEmpty()) {
             logClient.admin().setOffsets(group, commits);
         }
+    }
+
+    /** Returns a commit after which a target that stores its position is written from the beginning of the partition. */
+    public static Commit voidingTarget(long offset) {
+        return Commit.at(offset).with(START_OVER, 1);
     }
 
     /** Reads the positions of the open sink. If its target stores none, those of the group apply. */
@@ -126,7 +130,7 @@ public final class SinkProgress {
         boolean isAhead = isAhead(partition, position);
 
         boolean isUnchecked = position > beginning && !committed.containsKey(partition);
-        if (entry(partition, START_OVER, 0) > 0 && position > beginning) {
+        if (isInTarget && entry(partition, START_OVER, 0) > 0 && position > beginning) {
             position = beginning;
             store(sink, partition, position);
         } else if (isIdempotent && (isAhead || isUnchecked)) {

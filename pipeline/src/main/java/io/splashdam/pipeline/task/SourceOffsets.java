@@ -41,6 +41,10 @@ public final class SourceOffsets {
     private final PipelineRecords records;
     private final String source;
     private final Map<String, @Nullable String> changed = new LinkedHashMap<>();
+
+    /** The offsets that the last transaction has set. */
+    private Map<String, @Nullable String> written = Map.of();
+
     private Snapshot stored;
 
     /** The greatest logical time of the rows, including those of the open transaction. */
@@ -188,6 +192,7 @@ public final class SourceOffsets {
             throw new RetriableFailure("another connector has an open transaction in " + records.topic(), null);
         }
         changed.clear();
+        written = Map.of();
         stored = records.read(source);
         Optional<Rows> rows = stored.get(ROWS, source);
         hasLaterRows = rows.map(Rows::hasLaterRows).orElse(false);
@@ -259,6 +264,15 @@ public final class SourceOffsets {
         return set;
     }
 
+    /** Discards the changes and returns true if they only repeat the last transaction. */
+    boolean discardIfRepeated() {
+        boolean isRepeated = hasChanged() && written.entrySet().containsAll(changed.entrySet());
+        if (isRepeated) {
+            changed.clear();
+        }
+        return isRepeated;
+    }
+
     boolean hasChanged() {
         return !changed.isEmpty();
     }
@@ -266,6 +280,7 @@ public final class SourceOffsets {
     /** @param state of the load to which the transaction belongs, or null */
     void write(OutputTransaction transaction, @Nullable LoadState state) {
         changed.forEach((partition, at) -> setOffset(source, partition, at, stored));
+        written = new HashMap<>(changed);
         changed.clear();
         if (hasRows) {
             stored.put(ROWS, source, new Rows(newestRowMs, hasLaterRows));

@@ -194,6 +194,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         hasBacklog = open.poll(this, maxCommitBytes() - pendingBytes);
         hasEnded = settings.isOnce() && !hasBacklog;
         boolean endsLoad = loads.onPolled(hasBacklog);
+        if (pendingBytes == 0 && offsets.discardIfRepeated()) {
+            // A source may set its offset in each poll, and must be able to be idle nevertheless.
+            open.onCommitted();
+        }
         boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
         if (pendingBytes == 0 && !offsets.hasChanged() && !endsLoad) {
             clearPending();
