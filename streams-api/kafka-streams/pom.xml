@@ -66,6 +66,7 @@
                     <exclude>io/splashdam/streams/test/**</exclude>
                     <exclude>io/splashdam/streams/processor/**/MockProcessorContext*</exclude>
                     <exclude>io/splashdam/streams/engine/testing/**</exclude>
+                    <exclude>io/splashdam/streams/engine/pipeline/**</exclude>
                   </excludes>
                 </filter>
                 <filter>

@@ -24,18 +24,6 @@ public record ConnectorStatus(
         long missed,
         @Nullable String rowConflict,
         @Nullable String error) {
-    /** Creates the status of a connector that has missed no input and has found no conflict. */
-    public ConnectorStatus(
-            String name,
-            boolean isSource,
-            ConnectorState state,
-            long records,
-            long rejected,
-            long retries,
-            @Nullable String error) {
-        this(name, isSource, state, records, rejected, retries, 0, null, error);
-    }
-
     @Override
     public String toString() {
         return name + " " + state + " records=" + records + " rejected=" + rejected + " retries=" + retries

@@ -78,6 +78,7 @@ class PausedIT {
         try (Browser browser = Browser.open(api.console(), "overview")) {
             browser.see("app.double is paused")
                     .see("NumberFormatException", ".pause")
+                    .see("attention", "h1")
                     .checkAccessibility();
             browser.click("Show the record").see("twelve");
             browser.click("Skip the record…").see("shop-dead-letters", "dialog").click("Skip and continue");

@@ -11,6 +11,7 @@ import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.provenance.TargetOwner;
 import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.row.TopicWriters;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
@@ -223,8 +224,9 @@ public final class PipelineInstance implements AutoCloseable {
                     connector.settings(),
                     parts.isOnlyTable(connector.topic()));
         } else if (connector.sink() != null) {
-            connector.topics().forEach(topic -> connectors.classes().add(topic, parts.formatsOf(topic)));
-            connectors.sink(connector.name(), connector.topics(), connector.sink(), connector.settings());
+            Map<String, TopicWriters> writers =
+                    connector.inputs().stream().collect(Collectors.toMap(topic -> topic, parts::formatsOf));
+            connectors.sink(connector.name(), connector.topics(), connector.sink(), connector.settings(), writers);
         }
     }
 

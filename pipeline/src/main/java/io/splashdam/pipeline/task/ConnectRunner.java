@@ -6,6 +6,7 @@ import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.row.TopicWriters;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -40,7 +41,6 @@ public final class ConnectRunner implements AutoCloseable {
     private final ConnectorSites sites;
     private final ConnectorHold hold = new ConnectorHold();
     private final ConnectorFailures failures = new ConnectorFailures();
-    private final SinkClasses classes = new SinkClasses();
     private Runnable changeListener = () -> {};
 
     /**
@@ -94,6 +94,16 @@ public final class ConnectRunner implements AutoCloseable {
      * @param name must stay the same across restarts, because the progress is stored under it
      */
     public void sink(String name, List<String> topics, SinkConnector connector, ConnectSettings settings) {
+        sink(name, topics, connector, settings, Map.of());
+    }
+
+    /** Starts a sink that takes the classes of keys and values from the writers of its topics. */
+    public void sink(
+            String name,
+            List<String> topics,
+            SinkConnector connector,
+            ConnectSettings settings,
+            Map<String, TopicWriters> writers) {
         startTask(new SinkTask(
                 applicationId,
                 checked(name),
@@ -101,7 +111,7 @@ public final class ConnectRunner implements AutoCloseable {
                 connector,
                 logClient,
                 settings,
-                new SinkDecoder(connector, settings, classes, registrySettings),
+                new SinkDecoder(connector, settings, writers, registrySettings),
                 InstantSource.system(),
                 random()));
     }
@@ -135,10 +145,6 @@ public final class ConnectRunner implements AutoCloseable {
 
     public ConnectorFailures failures() {
         return failures;
-    }
-
-    public SinkClasses classes() {
-        return classes;
     }
 
     private synchronized void startTask(ConnectorTask task) {

@@ -18,6 +18,7 @@ import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.KeyTypes;
 import io.splashdam.pipeline.row.RowTypes;
 import io.splashdam.pipeline.row.RowTypes.Typed;
+import io.splashdam.pipeline.row.TopicWriters;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.WireFormat;
 import java.io.IOException;
@@ -53,11 +54,14 @@ public final class SinkDecoder {
 
     /** Creates the decoder of one sink. */
     public SinkDecoder(
-            SinkConnector connector, ConnectSettings settings, SinkClasses classes, Map<String, ?> registrySettings) {
+            SinkConnector connector,
+            ConnectSettings settings,
+            Map<String, TopicWriters> writers,
+            Map<String, ?> registrySettings) {
         this.decoding = connector.decoding();
         this.findClasses = topic -> new Classes(
-                classes.writersOf(topic).keyTypes(settings.keyClass()),
-                classes.writersOf(topic).valueTypes(settings.valueClass()));
+                writers.getOrDefault(topic, TopicWriters.NONE).keyTypes(settings.keyClass()),
+                writers.getOrDefault(topic, TopicWriters.NONE).valueTypes(settings.valueClass()));
         this.registrySettings = registrySettings;
     }
 

@@ -17,8 +17,8 @@ class RunProgressTest {
 
     private static List<ConnectorStatus> done(long read, long bad, long written) {
         return List.of(
-                new ConnectorStatus("orders", true, ConnectorState.RUNNING, read, bad, 0, null),
-                new ConnectorStatus("table", false, ConnectorState.RUNNING, written, 0, 0, null));
+                new ConnectorStatus("orders", true, ConnectorState.RUNNING, read, bad, 0, 0, null, null),
+                new ConnectorStatus("table", false, ConnectorState.RUNNING, written, 0, 0, 0, null, null));
     }
 
     private static Supplier<PipelineSummary> totals(long read, long bad, long written) {
@@ -35,7 +35,7 @@ class RunProgressTest {
 
     @Test
     void applicationsAndSourcesOfOtherProcessesAreShown() {
-        var standby = new ConnectorStatus("orders", true, ConnectorState.STANDBY, 0, 0, 0, null);
+        var standby = new ConnectorStatus("orders", true, ConnectorState.STANDBY, 0, 0, 0, 0, null, null);
         var daily = new PipelineSummary.Counts("daily", "revenue-daily", 1200, 0, 0, 0);
 
         assertThat(progress.line(

@@ -37,7 +37,7 @@ class SinkDecoderTest {
             new SinkDecoder(
                             connector,
                             ConnectSettings.defaults(),
-                            new SinkClasses(),
+                            Map.of(),
                             Map.of("schema.registry.url", "http://127.0.0.1:1"))
                     .write(null, List.of(record), Map.of());
             return record;

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives an application access to the log on which it runs, for example an embedded broker or a Kafka cluster. All
  * methods may be called by any thread.
+ *
+ * <p>{@link InputLimit} is a proxy that forwards default methods too. A shortcut for a method that it limits must be static.
  */
 public interface LogClient extends LogConnection {
     /** The default of {@code transaction.timeout.ms}, as in Kafka Streams. */
