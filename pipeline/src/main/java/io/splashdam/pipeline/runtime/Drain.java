@@ -8,7 +8,6 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.task.ConnectRunner;
-import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
@@ -47,7 +46,7 @@ public final class Drain {
                 .filter(ConnectorStatus::isSource)
                 .allMatch(source -> source.state() == ConnectorState.STANDBY
                         ? !loads.isOpen(source.name())
-                        : connectors.hold().startLoad(source.name()) != StartLoad.OPEN);
+                        : connectors.hold().hasCopiedExistingInput(source.name()));
     }
 
     /** Waits until the present data has passed all parts. Returns false on timeout or after a stop, and throws for a paused part. */

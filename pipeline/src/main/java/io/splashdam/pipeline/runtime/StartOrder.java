@@ -8,7 +8,6 @@ import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.SourceOffsets;
-import io.splashdam.pipeline.task.StartLoad;
 import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.ArrayList;
@@ -176,7 +175,7 @@ final class StartOrder {
 
     /** Called by the thread of the source. */
     private List<Header> headersOfRows(ConnectorDefinition source, RowTimes times) {
-        boolean isLive = hold.startLoad(source.name()) == StartLoad.ENDED || hold.isLoaded(source.name());
+        boolean isLive = hold.hasCopiedExistingInput(source.name()) || hold.isLoaded(source.name());
         return isLive ? times.ofLiveRows(source.topic()) : times.ofStart(source.topic());
     }
 
@@ -187,7 +186,7 @@ final class StartOrder {
             ConnectorState state = instance.connectors().status(source.name()).state();
             if (hold.isLoaded(source.name())
                     || state == ConnectorState.EXHAUSTED
-                    || hold.startLoad(source.name()) == StartLoad.ENDED) {
+                    || hold.hasCopiedExistingInput(source.name())) {
                 hold.setLoaded(source.name());
             } else {
                 copying.add(source + (state == ConnectorState.STANDBY ? " in another process" : ""));

@@ -103,8 +103,9 @@ public final class ConnectorHold {
         return task(name).isLoaded();
     }
 
-    public StartLoad startLoad(String name) {
-        return task(name).startLoad();
+    /** Returns true if a source in this process has committed the input that it has found at its start. */
+    public boolean hasCopiedExistingInput(String name) {
+        return task(name).hasCopiedExistingInput();
     }
 
     /** Returns a test for whether the sources that run in this process have committed what they can read now. */

@@ -122,8 +122,8 @@ public abstract class ConnectorTask implements Runnable {
     abstract boolean work() throws IOException;
 
     /** Called by any thread. */
-    StartLoad startLoad() {
-        return StartLoad.ENDED;
+    boolean hasCopiedExistingInput() {
+        return true;
     }
 
     /** Returns true if the source has ended and all its records are committed. */
@@ -338,7 +338,7 @@ public abstract class ConnectorTask implements Runnable {
                 leaveElection();
                 moveTo(ConnectorState.EXHAUSTED);
             } else if (!work() && shouldRun() && !isExhausted()) {
-                idlePolls.add(startLoad() == StartLoad.OPEN ? 0 : 1);
+                idlePolls.add(hasCopiedExistingInput() ? 1 : 0);
                 park(settings.pollIntervalMs());
             }
             if (error != null && clock.millis() - openedMs - RECOVERY_MS > settings.commitIntervalMs()) {

@@ -64,7 +64,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     private List<Header> pendingMarks = List.of();
     private boolean hasReadMarks;
-    private volatile StartLoad startLoad = StartLoad.OPEN;
+    private volatile boolean hasCopiedExistingInput;
 
     /** What the last poll has returned. */
     private boolean hasBacklog;
@@ -105,7 +105,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
                 connector instanceof Receiver.Factory factory ? new Reception(factory, this, topic, logClient) : null;
         if (reception != null) {
             // A receiver has no existing data for which a start could wait.
-            startLoad = StartLoad.ENDED;
+            hasCopiedExistingInput = true;
         }
     }
 
@@ -201,26 +201,26 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
         if (pendingBytes == 0 && !offsets.hasChanged() && !endsLoad) {
             clearPending();
-            updateStartLoad();
+            onAllCommitted();
             return false;
         }
         if (isAll || endsLoad || isDue() || hasEnded) {
             commit(open);
-            updateStartLoad();
+            onAllCommitted();
         }
         return true;
     }
 
     /** Called when all records that the source has passed on are committed. */
-    private void updateStartLoad() {
+    private void onAllCommitted() {
         if (!hasBacklog) {
-            startLoad = StartLoad.ENDED;
+            hasCopiedExistingInput = true;
         }
     }
 
     @Override
-    StartLoad startLoad() {
-        return startLoad;
+    boolean hasCopiedExistingInput() {
+        return hasCopiedExistingInput;
     }
 
     private boolean isDue() {
@@ -280,7 +280,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
                 ? record.partition() % output.partitionCount()
                 : partition(sourcePartition, record.key(), output.partitionCount());
         long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
-        Header loadName = loads.header(partition, !supervisor().isService() && startLoad != StartLoad.ENDED);
+        Header loadName = loads.header(partition, !supervisor().isService() && !hasCopiedExistingInput);
         RuntimeException refusal =
                 output.refusal(row.wrap(record.key(), record.value(), timestampMs, headersOf(record, loadName)));
         addPending(bytesOf(record));
@@ -294,7 +294,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             boolean isMarked = record.timestampMs() < 0 && !pendingMarks.isEmpty();
             offsets.onRow(
                     isMarked ? LoadHeader.timeMs(pendingMarks, true) : timestampMs,
-                    mayBeInFirstLoad && startLoad != StartLoad.ENDED);
+                    mayBeInFirstLoad && !hasCopiedExistingInput);
         }
         if (loadName != null) {
             loads.onNamed(partition);
