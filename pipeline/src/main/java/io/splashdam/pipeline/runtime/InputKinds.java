@@ -129,7 +129,12 @@ public final class InputKinds {
             return true;
         }
         Set<String> timed = topics(paths::hasEventTimes);
-        boolean hasSeveral = topics(this::copiesOldEvents).size() > 1 || (hasState && timed.size() > 1);
+        // Several sources can write one topic.
+        long oldInputs = topics(this::copiesOldEvents).stream()
+                .flatMap(topic -> parts.writersOf(topic).stream())
+                .filter(Part::isSource)
+                .count();
+        boolean hasSeveral = oldInputs > 1 || (hasState && timed.size() > 1);
         return hasSeveral && !timed.stream().allMatch(paths::isOnlyTable);
     }
 

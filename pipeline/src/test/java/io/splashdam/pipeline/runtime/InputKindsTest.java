@@ -29,6 +29,14 @@ class InputKindsTest {
     }
 
     @Test
+    void twoSourcesOfOneTopicAreAwaited() {
+        InputKinds kinds =
+                kinds(builder -> builder.stream("orders", TIMED).groupByKey().count(), "orders", "orders");
+
+        assertThat(kinds.mergedEvents()).containsExactly("orders");
+    }
+
+    @Test
     void onlyTheRowsAreAwaitedBeforeOneStream() {
         InputKinds kinds = kinds(
                 builder -> builder.stream("orders", TIMED).join(builder.table("shops", PLAIN), (a, b) -> a),
@@ -85,7 +93,11 @@ class InputKindsTest {
         parts.add(new PipelineApplication("match", StreamsConfig.of("shop-match"), builder.build()));
         for (String topic : sources) {
             parts.add(new ConnectorDefinition(
-                    topic, List.of(topic), context -> (output, maxBytes) -> false, null, ConnectSettings.defaults()));
+                    topic + parts.size(),
+                    List.of(topic),
+                    context -> (output, maxBytes) -> false,
+                    null,
+                    ConnectSettings.defaults()));
         }
         return new InputKinds(new PartGraph("shop", parts, List.of()));
     }
