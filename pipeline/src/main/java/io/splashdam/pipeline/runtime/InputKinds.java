@@ -110,10 +110,21 @@ public final class InputKinds {
         Set<String> tables = timedTables();
         Set<String> merged = new TreeSet<>(tables);
         eventsOfSources().stream().filter(topic -> looksUp(topic, tables)).forEach(merged::add);
+        if (!tables.isEmpty()) {
+            // The paths do not show what these records look up.
+            merged.addAll(eventsReadByPattern());
+        }
         if (mergesOldEvents()) {
             merged.addAll(topics(this::copiesOldEvents));
         }
         return merged;
+    }
+
+    private List<String> eventsReadByPattern() {
+        return parts.topicsWritten().stream()
+                .filter(topic -> isOfSource(topic) && !rows.contains(topic))
+                .filter(topic -> parts.applications().stream().anyMatch(app -> app.matches(topic)))
+                .toList();
     }
 
     private Set<String> timedTables() {

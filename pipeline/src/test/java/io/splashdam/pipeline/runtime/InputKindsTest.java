@@ -13,6 +13,7 @@ import io.splashdam.streams.kstream.Consumed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class InputKindsTest {
@@ -58,6 +59,18 @@ class InputKindsTest {
 
         assertThat(kinds.rows()).isEmpty();
         assertThat(kinds.mergedEvents()).containsExactly("orders", "prices");
+    }
+
+    @Test
+    void tableWithEventTimesIsMergedWithTheTopicsOfAPattern() {
+        InputKinds kinds = kinds(
+                builder -> builder.stream(Pattern.compile("orders-.*"), TIMED)
+                        .join(builder.table("prices", TIMED), (a, b) -> a),
+                "orders-eu",
+                "prices",
+                "unread");
+
+        assertThat(kinds.mergedEvents()).containsExactly("orders-eu", "prices");
     }
 
     @Test
