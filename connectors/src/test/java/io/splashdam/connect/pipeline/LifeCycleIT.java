@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
+import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -155,6 +158,54 @@ class LifeCycleIT {
                 assertThat(sum(second)).isEqualTo(121L);
             }
         }
+    }
+
+    @Test
+    void aRecalculatedServiceWaitsForRecordsThatReturnFromAnotherApplication() throws Exception {
+        int count = 20_000;
+        Files.write(
+                temp.resolve("orders.csv"),
+                Stream.concat(
+                                Stream.of("id,shop,cents"),
+                                IntStream.range(0, count).mapToObj(id -> "o" + id + ",a,1"))
+                        .toList());
+        try (Splashdam log = Splashdam.inMemory()) {
+            try (Pipeline first = shopWithApproval().build(Embedded.on(log))) {
+                first.run();
+                assertThat(first.app("sums").store("sums").get("a")).isEqualTo((long) count);
+            }
+            try (Pipeline second = shopWithApproval().build(Embedded.on(log))) {
+                second.recalculate(
+                        new RecalculateOptions().all().allow("topic.requests").allow("topic.approved"));
+
+                second.serve();
+
+                assertThat(second.app("sums").store("sums").get("a")).isEqualTo((long) count);
+            }
+        }
+    }
+
+    /** The two applications feed each other, although no record passes an operator twice. */
+    private PipelineBuilder shopWithApproval() {
+        return Pipeline.builder("shop")
+                .source(
+                        "orders",
+                        DataFiles.feed(temp.resolve("*.csv").toString()).as(CsvLines.of("shop")))
+                .application("sums", builder -> {
+                    builder.withTypes(Order.class).stream("orders", Consumed.of(Order.class))
+                            .to("requests");
+                    builder.stream("approved", Consumed.of(Order.class))
+                            .groupByKey()
+                            .aggregate(() -> 0L, (shop, order, sum) -> sum + order.cents(), Materialized.as("sums"))
+                            .toStream()
+                            .to("totals");
+                })
+                .application(
+                        "approval",
+                        builder -> builder.withTypes(Order.class).stream("requests", Consumed.of(Order.class))
+                                .to("approved"))
+                .sink("totals", FileSink.into(temp.resolve("out")))
+                .set("state.dir", temp.resolve("state").toString());
     }
 
     private PipelineBuilder shop() {

@@ -4,7 +4,6 @@ import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
-import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.task.ConnectRunner;
@@ -12,6 +11,7 @@ import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
 import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
+import io.splashdam.streams.engine.pipeline.SubTopologyOrder;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -33,8 +33,9 @@ public final class Drain {
     public void awaitExistingInput() throws InterruptedException {
         LoadLog loads = new LoadLog(instance.logClient(), parts.id());
         instance.await(() -> hasLoaded(loads));
-        for (Part part : parts.only(Part::isApplication).writersFirst()) {
-            Progress catchUp = instance.app(part.id()).catchUp(Goal.PRESENT);
+        // Records can return to an application from another one, so its turn can come several times.
+        for (SubTopologyOrder.Reader reader : new SubTopologyOrder(instance.apps()).readers()) {
+            Progress catchUp = instance.app(reader.group()).catchUp(Goal.PRESENT);
             instance.await(() -> catchUp.await(Duration.ZERO));
         }
     }
