@@ -47,7 +47,7 @@ final class RepeatedRecords {
         present.clear();
     }
 
-    /** Returns an output that examines each record, and passes it on. Without a target, it discards the records. */
+    /** Returns an output that examines each record, and passes it on. */
     SourceOutput watching(SourceOutput target) {
         return new SourceOutput() {
 

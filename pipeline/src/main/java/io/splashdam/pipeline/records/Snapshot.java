@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the committed records of a pipeline, and the changes that have been made here. It reads each partition once, when that is
@@ -63,6 +64,17 @@ public final class Snapshot {
             get(type, name).ifPresent(value -> put(type, name, change.apply(name, value)));
         }
         return this;
+    }
+
+    /** Frees the heap that the records of a type take. From now on, they may only be {@linkplain #overwrite overwritten}. */
+    public void forget(RecordType<?> type) {
+        String start = type.key("");
+        partitionOf(type).keySet().removeIf(key -> key.startsWith(start));
+    }
+
+    /** Changes a record, and keeps the value only until it is written. Null deletes the record. */
+    public <T> void overwrite(RecordType<T> type, String name, @Nullable T value) {
+        change(type, name, value == null ? "" : type.encoder().apply(value));
     }
 
     /** Writes the changes, and returns when they are durable. */

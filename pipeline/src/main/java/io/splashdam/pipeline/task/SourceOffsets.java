@@ -46,6 +46,7 @@ public final class SourceOffsets {
     private Map<String, @Nullable String> written = Map.of();
 
     private Snapshot stored;
+    private boolean hasPosition;
 
     /** The greatest logical time of the rows, including those of the open transaction. */
     private long newestRowMs;
@@ -194,18 +195,21 @@ public final class SourceOffsets {
         changed.clear();
         written = Map.of();
         stored = records.read(source);
+        Map<String, String> offsets = offsetsOf(source, stored);
+        // A table has an offset for each row, and its source keeps them already.
+        stored.forget(OFFSET);
+        hasPosition = !offsets.isEmpty() || stored.get(TARGET, source).isPresent();
         Optional<Rows> rows = stored.get(ROWS, source);
         hasLaterRows = rows.map(Rows::hasLaterRows).orElse(false);
         // Rows without a recorded time count from the time at which they were read, at the latest.
-        newestRowMs = rows.map(Rows::newestMs).orElse(hasPosition() ? nowMs : LoadHeader.NONE);
+        newestRowMs = rows.map(Rows::newestMs).orElse(hasPosition ? nowMs : LoadHeader.NONE);
         hasRows = false;
-        return offsetsOf(source, stored);
+        return offsets;
     }
 
-    /** Returns true if the source has committed anything. Must be called between {@link #read} and {@link #validFor}. */
+    /** Returns true if the source had committed anything at the last {@link #read}. */
     boolean hasPosition() {
-        return stored.get(TARGET, source).isPresent()
-                || !offsetsOf(source, stored).isEmpty();
+        return hasPosition;
     }
 
     /**
@@ -231,7 +235,7 @@ public final class SourceOffsets {
                 source,
                 topic);
         committed.keySet().forEach(partition -> put(partition, null));
-        replaceOffsets(source, Map.of(), stored);
+        stored.update(ROWS, List.of(source), (any, rows) -> new Rows(rows.newestMs(), false));
         hasLaterRows = false;
         newestRowMs = 0;
         return Map.of();
@@ -279,7 +283,8 @@ public final class SourceOffsets {
 
     /** @param state of the load to which the transaction belongs, or null */
     void write(OutputTransaction transaction, @Nullable LoadState state) {
-        changed.forEach((partition, at) -> setOffset(source, partition, at, stored));
+        changed.forEach((partition, at) ->
+                stored.overwrite(OFFSET, source + "/" + partition, at == null ? null : new Offset(at)));
         written = new HashMap<>(changed);
         changed.clear();
         if (hasRows) {

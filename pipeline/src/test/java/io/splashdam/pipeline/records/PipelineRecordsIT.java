@@ -65,6 +65,23 @@ class PipelineRecordsIT {
     }
 
     @Test
+    void forgottenRecordsAreWrittenButNotKept() {
+        records.read()
+                .put(NOTE, "a", new Note("first"))
+                .put(NOTE, "b", new Note("second"))
+                .write();
+        Snapshot snapshot = records.read();
+
+        snapshot.forget(NOTE);
+        snapshot.overwrite(NOTE, "a", null);
+        snapshot.overwrite(NOTE, "c", new Note("third"));
+        snapshot.write();
+
+        assertThat(snapshot.all(NOTE)).isEmpty();
+        assertThat(records.read().all(NOTE)).containsOnlyKeys("b", "c");
+    }
+
+    @Test
     void transactionsOfSourcesNeitherHideOtherRecordsNorChangeTheirVersion() {
         records.create();
         try (OutputTransaction source = log.transaction("shop", "source-in", ProcessingGuarantee.EXACTLY_ONCE)) {
