@@ -14,8 +14,11 @@ import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.serde.JsonSerde;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,11 +27,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -185,6 +192,36 @@ class LifeCycleIT {
         }
     }
 
+    @Test
+    void aBusyProducerDoesNotPreventTheEndOfApplicationsThatFeedEachOther() throws Exception {
+        try (Splashdam log = Splashdam.inMemory();
+                Pipeline pipeline = shopWithApproval().build(Embedded.on(log))) {
+            pipeline.serve();
+            var isStopped = new AtomicBoolean();
+            var written = new AtomicLong();
+            var producer = CompletableFuture.runAsync(() -> {
+                while (!isStopped.get()) {
+                    try (var orders = TopicWriter.of(log, "orders", Serdes.String(), JsonSerde.of(Order.class))) {
+                        orders.write("c", new Order(1));
+                    }
+                    written.incrementAndGet();
+                }
+            });
+            try {
+                await().atMost(TIMEOUT).until(() -> written.get() > 100);
+                long before = written.get();
+
+                assertThat(pipeline.awaitCaughtUp(TIMEOUT)).isTrue();
+
+                assertThat(pipeline.app("sums").<String, Long>store("sums").get("c"))
+                        .isGreaterThanOrEqualTo(before);
+            } finally {
+                isStopped.set(true);
+                producer.join();
+            }
+        }
+    }
+
     /** The two applications feed each other, although no record passes an operator twice. */
     private PipelineBuilder shopWithApproval() {
         return Pipeline.builder("shop")
@@ -198,7 +235,8 @@ class LifeCycleIT {
                             .groupByKey()
                             .aggregate(() -> 0L, (shop, order, sum) -> sum + order.cents(), Materialized.as("sums"))
                             .toStream()
-                            .to("totals");
+                            .mapValues(sum -> String.valueOf(sum))
+                            .to("totals", Produced.with(Serdes.String(), Serdes.String()));
                 })
                 .application(
                         "approval",

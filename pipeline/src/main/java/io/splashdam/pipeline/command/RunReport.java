@@ -44,7 +44,7 @@ record RunReport(Terminal terminal, boolean isJson, boolean showsAddresses) {
         terminal.out().flush();
         if (summary.losses().isEmpty()
                 && summary.differences().stream().anyMatch(each -> each.kind() != Difference.Kind.CHANGED)) {
-            terminal.err().println("`plan` shows how a recalculation would repair that.");
+            terminal.err().println("`plan` shows how to repair that.");
         }
     }
 }

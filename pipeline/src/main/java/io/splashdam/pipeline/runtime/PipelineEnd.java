@@ -13,8 +13,10 @@ import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
 import io.splashdam.streams.engine.pipeline.SubTopologyOrder;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,10 @@ final class PipelineEnd implements AutoCloseable {
     /** The parts that have yet to catch up in the present drain, in their order. */
     private Queue<Progress> draining = new ArrayDeque<>();
 
+    private final int maxPasses;
+
+    private int passes;
+
     private boolean isDrained;
 
     private @Nullable EndOffsetCheck endsBeforeDrain;
@@ -68,6 +74,19 @@ final class PipelineEnd implements AutoCloseable {
         this.logClient = logClient;
         this.closings = goal == Goal.CLOSED_WINDOWS ? allClosings() : new ArrayDeque<>();
         this.goal = goal == Goal.CLOSED_WINDOWS && closings.isEmpty() ? Goal.END : goal;
+        this.maxPasses = maxPasses();
+    }
+
+    /** Applications that feed each other need several passes. Without a bound, a busy producer would prevent their end. */
+    private int maxPasses() {
+        if (!parts.hasCycle()) {
+            return 1;
+        }
+        boolean readsLettersOfSinks = parts.parts(Part::isSink).stream()
+                .anyMatch(sink -> !Collections.disjoint(sink.writtenTopics(), parts.topicsRead()));
+        return readsLettersOfSinks
+                ? Integer.MAX_VALUE
+                : new SubTopologyOrder(apps).maxHops().orElse(Integer.MAX_VALUE);
     }
 
     private Queue<Progress> allClosings() {
@@ -108,7 +127,8 @@ final class PipelineEnd implements AutoCloseable {
             return true;
         }
         if (draining.isEmpty()) {
-            endsBeforeDrain = parts.hasCycle() ? ends() : null;
+            passes++;
+            endsBeforeDrain = passes < maxPasses ? ends() : null;
             draining = catchUps();
         }
         while (!draining.isEmpty()) {
@@ -118,6 +138,7 @@ final class PipelineEnd implements AutoCloseable {
             draining.remove();
         }
         isDrained = endsBeforeDrain == null || endsBeforeDrain.hasSameEnds(ends());
+        passes = isDrained ? 0 : passes;
         return isDrained;
     }
 
@@ -127,7 +148,8 @@ final class PipelineEnd implements AutoCloseable {
             if (part.isApplication()) {
                 waits.add(instance.app(part.id()).catchUp(goal));
             } else if (part.sink() != null) {
-                waits.add(timeout -> instance.connectors().isWritten(part.name()));
+                BooleanSupplier isWritten = instance.connectors().writtenCheck(part.name());
+                waits.add(timeout -> isWritten.getAsBoolean());
             }
         }
         return waits;

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -211,12 +212,12 @@ public final class ConnectRunner implements AutoCloseable {
 
     /** Returns true when the sinks have written all records that their topics contain now. */
     public boolean isWritten() {
-        return status().stream().allMatch(each -> isWritten(each.name()));
+        return status().stream().allMatch(each -> writtenCheck(each.name()).getAsBoolean());
     }
 
-    /** Returns true when a sink has written all records that its topics contain now, and for a source. */
-    public boolean isWritten(String name) {
-        return !(task(name) instanceof SinkTask sink) || sink.isWritten();
+    /** Returns a test for whether a sink has written the records that its topics have when the test is first called. */
+    public BooleanSupplier writtenCheck(String name) {
+        return task(name) instanceof SinkTask sink ? sink.new WrittenCheck() : () -> true;
     }
 
     private synchronized ConnectorTask task(String name) {

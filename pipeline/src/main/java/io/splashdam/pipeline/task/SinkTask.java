@@ -34,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.header.Header;
@@ -114,6 +115,7 @@ public final class SinkTask extends ConnectorTask {
 
     private volatile boolean isComplete = true;
     private volatile boolean isCompletionRequested;
+    private final AtomicLong completions = new AtomicLong();
 
     private record Place(String topicId, TopicPartition partition, long offset) {
         static Place of(SinkRecord record) {
@@ -162,24 +164,34 @@ public final class SinkTask extends ConnectorTask {
     }
 
     /**
-     * Returns true if all records that the topics contain now have been written. If only {@link BufferingSink#complete} is missing,
-     * it is requested. Called by any thread.
+     * Tests whether the records that the topics have at its first call have been written, so that live input does not prolong a wait.
+     * If only {@link BufferingSink#complete} is missing, it is requested. Owned by the thread that waits.
      */
-    public boolean isWritten() {
-        PendingReplacement due = dueReplacement();
-        if (due != null) {
-            // The pipeline releases the replacement when it has nothing else to wait for.
-            return !due.isReleased();
-        }
-        if (!new EndOffsetCheck(group, topics, logClient).isCommitted()) {
+    final class WrittenCheck implements BooleanSupplier {
+        private @Nullable EndOffsetCheck ends;
+
+        /** The number of completions when the records had been committed. */
+        private long earlierCompletions = Long.MAX_VALUE;
+
+        @Override
+        public boolean getAsBoolean() {
+            PendingReplacement due = dueReplacement();
+            if (due != null) {
+                // The pipeline releases the replacement when it has nothing else to wait for.
+                return !due.isReleased();
+            }
+            ends = ends != null ? ends : new EndOffsetCheck(group, topics, logClient);
+            if (!ends.isCommitted()) {
+                return false;
+            }
+            earlierCompletions = Math.min(earlierCompletions, completions.get());
+            if (isComplete || completions.get() > earlierCompletions) {
+                return true;
+            }
+            isCompletionRequested = true;
+            wakeUp();
             return false;
         }
-        boolean isDone = isComplete;
-        isCompletionRequested = !isDone;
-        if (!isDone) {
-            wakeUp();
-        }
-        return isDone;
     }
 
     /** Must be called before the task starts. */
@@ -393,6 +405,7 @@ public final class SinkTask extends ConnectorTask {
                 !(sink instanceof BufferingSink buffering) || buffering.complete(clock.millis(), isCompletionRequested);
         if (isComplete) {
             isCompletionRequested = false;
+            completions.incrementAndGet();
         }
         open(progress).renewIfDue(clock.millis());
         if (pending.isEmpty() && clock.millis() >= nextCheckMs) {

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -72,6 +73,18 @@ public final class SubTopologyOrder {
                         .flatMap(reader -> WritersFirst.downstream(reader, ordered, this::feeds).stream())
                         .anyMatch(part ->
                                 part.subTopology().nodes().stream().anyMatch(new Upstream(topology(part))::hasWindows));
+    }
+
+    /** Returns how many sub-topologies a record can pass, or nothing if it can circle between applications. */
+    public OptionalInt maxHops() {
+        for (int index = 0; index < ordered.size(); index++) {
+            Part writer = ordered.get(index);
+            if (ordered.subList(0, index).stream()
+                    .anyMatch(reader -> owner(reader) != owner(writer) && mayFeed(writer, reader))) {
+                return OptionalInt.empty();
+            }
+        }
+        return OptionalInt.of(ordered.size());
     }
 
     /** Returns all sub-topologies in their order. */
