@@ -79,7 +79,8 @@ public final class LimitedRun {
 
     /** Lets the sources of further topics copy their existing data, and limits these topics to what they have then. */
     public void addWholeTopics(Set<String> topics, boolean isEnding) throws InterruptedException {
-        new StartOrder(instance, isEnding).copyOnly(topics);
+        // A later row of these sources must not replace the boundaries of the replay.
+        new StartOrder(instance, isEnding, List.of()).copyOnly(topics);
         LogClient log = instance.logClient();
         for (String topic : topics) {
             List<TopicPartition> partitions = IntStream.range(0, log.partitionCount(topic))

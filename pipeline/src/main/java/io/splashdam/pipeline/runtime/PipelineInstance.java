@@ -253,7 +253,7 @@ public final class PipelineInstance implements AutoCloseable {
 
     /** Lets the sources copy the existing data that has to come first, and then lets all records flow. */
     public void loadAndRelease(boolean isService) throws InterruptedException {
-        new StartOrder(this, !isService).run();
+        new StartOrder(this, !isService, apps).run();
         release();
         if (isService) {
             plugins.beginService();

@@ -10,6 +10,7 @@ import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,15 +43,19 @@ final class StartOrder {
     private final InputKinds kinds;
     private final ReplayOrder replayOrder;
 
-    /** Must be called while the applications are paused, and the sources are held. */
-    StartOrder(PipelineInstance instance, boolean isEnding) {
+    /**
+     * Must be called while the applications are paused, and the sources are held.
+     *
+     * @param ordered the applications that get the boundaries of this start
+     */
+    StartOrder(PipelineInstance instance, boolean isEnding, List<ManagedApplication> ordered) {
         this.instance = instance;
         this.parts = instance.definition().graph();
         this.logClient = instance.logClient();
         this.hold = instance.connectors().hold();
         this.isEnding = isEnding;
         this.kinds = new InputKinds(parts);
-        this.replayOrder = new ReplayOrder(parts, kinds, logClient, instance.apps());
+        this.replayOrder = new ReplayOrder(parts, kinds, logClient, ordered);
     }
 
     /** Blocks until the pipeline can be {@linkplain PipelineInstance#release released}. */
