@@ -19,7 +19,7 @@ public final class PipelineException extends StreamsException {
         UNREACHABLE,
         /** Another instance is running, or a topology does not match its state. */
         CONFLICT,
-        /** The end was reached, but too many records were late, or input was deleted before it was read. */
+        /** The end was reached, but too many records were late, or input was deleted before it was read, or was read twice. */
         INCOMPLETE,
         /** The pipeline was closed, or the thread was interrupted. */
         STOPPED,

@@ -2,12 +2,14 @@ package io.splashdam.connect.pipeline;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -37,15 +39,29 @@ class AppendedOrdersIT {
         assertThat(run(orders)).isEqualTo(2L);
     }
 
-    /** Returns the count of the last day. */
+    @Test
+    void anOrderOfAWindowThatARunHasClosedIsNotBlamedOnTheGracePeriod() throws Exception {
+        Path orders = Files.writeString(temp.resolve("orders.csv"), "city,time\nOslo,2027-01-04T10:00:00Z\n");
+        run(orders, new RunOptions().closeWindows());
+
+        Files.writeString(orders, "Oslo,2027-01-04T11:00:00Z\n", APPEND);
+
+        assertThatThrownBy(() -> run(orders)).hasMessageContaining("already closed at the start");
+    }
+
     private Object run(Path orders) throws Exception {
+        return run(orders, new RunOptions());
+    }
+
+    /** Returns the count of the last day. */
+    private Object run(Path orders, RunOptions options) throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"));
                 Pipeline pipeline = Pipeline.builder("shop")
                         .source("orders", DataFiles.feed(orders).as(CsvLines.of("city")))
                         .application("daily", AppendedOrdersIT::daily)
                         .sink("daily", FileSink.into(temp.resolve("out")))
                         .build(Embedded.on(splashdam))) {
-            assertThat(pipeline.run().application("daily").dropped()).isZero();
+            assertThat(pipeline.run(options).application("daily").dropped()).isZero();
             return pipeline.app("daily").store("latest").get("Oslo");
         }
     }

@@ -23,6 +23,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,6 +104,17 @@ class LifeCycleIT {
         }
 
         assertThat(events).isEmpty();
+    }
+
+    @Test
+    void aPortInUseIsAConflict() throws IOException {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + taken.getLocalPort();
+
+            assertThat(execute(shop(), "serve", "--console", "off", "--http", address))
+                    .as(output.toString(UTF_8))
+                    .isEqualTo(5);
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.splashdam.connect.pipeline;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
@@ -9,6 +10,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.connector.Sink;
@@ -47,6 +49,21 @@ class PlainConnectorsIT {
     private final List<String> written = new CopyOnWriteArrayList<>();
     private final SinkConnector collecting = context ->
             (records, nextOffsets) -> records.forEach(record -> written.add(new String(record.value(), UTF_8)));
+
+    private final Map<TopicPartition, Long> positions = new ConcurrentHashMap<>();
+
+    private final SinkConnector storing = context -> new Sink() {
+        @Override
+        public Optional<Map<TopicPartition, Long>> positions() {
+            return Optional.of(positions);
+        }
+
+        @Override
+        public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets) {
+            records.forEach(record -> written.add(new String(record.value(), UTF_8)));
+            positions.putAll(nextOffsets);
+        }
+    };
 
     /** Passes on one value in each poll, and sets its offset also if it has none. */
     private static class Values implements Source {
@@ -151,20 +168,32 @@ class PlainConnectorsIT {
     }
 
     @Test
-    void aSinkWithPositionsFollowsRecalculations() throws Exception {
-        Map<TopicPartition, Long> positions = new ConcurrentHashMap<>();
-        SinkConnector storing = context -> new Sink() {
-            @Override
-            public Optional<Map<TopicPartition, Long>> positions() {
-                return Optional.of(positions);
-            }
+    void aSinkRefusesThePositionsOfAnotherLog() throws Exception {
+        runWithNewLog(List.of("a", "b"));
 
-            @Override
-            public void write(List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets) {
-                records.forEach(record -> written.add(new String(record.value(), UTF_8)));
-                positions.putAll(nextOffsets);
-            }
-        };
+        assertThatThrownBy(() -> runWithNewLog(List.of("c", "d", "e")))
+                .isInstanceOfSatisfying(
+                        PipelineException.class,
+                        refusal -> assertThat(refusal.reason()).isEqualTo(PipelineException.Reason.CONFLICT))
+                .hasMessageContaining("delete the offsets in the target");
+        positions.clear();
+        runWithNewLog(List.of("c", "d", "e"));
+
+        assertThat(written).containsExactly("a", "b", "c", "d", "e");
+    }
+
+    private void runWithNewLog(List<String> values) throws Exception {
+        try (var log = Splashdam.inMemory();
+                var pipeline = pipeline()
+                        .source("in", context -> new Values(context, values))
+                        .sink("in", storing)
+                        .build(Embedded.on(log))) {
+            pipeline.run();
+        }
+    }
+
+    @Test
+    void aSinkWithPositionsFollowsRecalculations() throws Exception {
         try (var log = Splashdam.inMemory()) {
             try (var first = keeping("[abc]", List.of("a", "b", "c"), storing).build(Embedded.on(log))) {
                 first.run();

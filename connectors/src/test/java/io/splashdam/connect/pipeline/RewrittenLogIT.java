@@ -101,8 +101,8 @@ class RewrittenLogIT {
         }
 
         assertThat(execute(log(), 0, "plan")).contains(FINDING, "type=files", "DataFiles");
-        assertThat(execute(log(), 0)).contains(FINDING, "type=files", "DataFiles");
-        assertThat(execute(log(), 0, "-o", "json")).contains(FINDING);
+        assertThat(execute(log(), 1)).contains(FINDING, "type=files", "DataFiles", "accept");
+        assertThat(execute(log(), 1, "-o", "json")).contains(FINDING);
         assertThat(execute(log(), 0, "plan")).contains(FINDING);
     }
 
@@ -110,7 +110,7 @@ class RewrittenLogIT {
     void aMirrorRepairsTheSums() throws IOException {
         execute(log(), 0);
         Files.writeString(file, csv("a,1 b,25 a,300"));
-        execute(log(), 0);
+        execute(log(), 1);
         assertThat(results()).isEqualTo(Map.of("a", 602L, "b", 45L));
         PipelineBuilder mirror = sums(DataFiles.mirror(file).as(CsvLines.of("city")));
 
@@ -125,7 +125,7 @@ class RewrittenLogIT {
     void acceptEndsTheReport() throws IOException {
         execute(log(), 0);
         Files.writeString(file, csv("a,1 b,25 a,300"));
-        execute(log(), 0);
+        execute(log(), 1);
 
         assertThat(execute(log(), 0, "accept")).contains(FINDING);
 

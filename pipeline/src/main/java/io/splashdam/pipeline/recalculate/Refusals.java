@@ -82,6 +82,14 @@ public final class Refusals {
                         + "Each run to the end fails until you decide. " + answers(List.of(), obstacles));
     }
 
+    static PipelineException repeated(List<Difference> repeats) {
+        return new PipelineException(
+                PipelineException.Reason.INCOMPLETE,
+                "the results count records twice:\n" + reasons(repeats)
+                        + "Each run to the end fails until you do that, or keep the present results with "
+                        + Remedy.ACCEPT);
+    }
+
     private static String reasons(List<Difference> differences) {
         return differences.stream()
                 .map(each -> "  " + each.part() + ": " + each.reason() + "\n")

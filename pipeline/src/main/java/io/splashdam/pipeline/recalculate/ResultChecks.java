@@ -233,8 +233,12 @@ public final class ResultChecks {
         return findings.addTo(ofInstance);
     }
 
-    /** Throws a {@link PipelineException} if this or an earlier run has had losses. */
+    /** Throws a {@link PipelineException} if this or an earlier run has lost records, or has read records twice. */
     public void expectNoLosses(PipelineSummary summary) {
+        // Repeated records can be late too, and a recalculation would count them twice.
+        if (!findings.repeats().isEmpty()) {
+            throw Refusals.repeated(findings.repeats());
+        }
         if (!summary.losses().isEmpty()) {
             throw Refusals.incomplete(summary.losses(), obstaclesAtEnd);
         }

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,9 @@ final class RunFindings {
     private volatile List<Difference> differences = List.of();
 
     private volatile List<String> storedLosses = List.of();
+
+    /** The sources that have passed on records twice. */
+    private volatile List<Difference> repeats = List.of();
 
     /** The changes of code and settings that apply from this run on. */
     private volatile List<Difference> newChanges = List.of();
@@ -62,12 +66,17 @@ final class RunFindings {
 
     void update(Review review) {
         differences = review.differences(cause -> cause.kind() != Difference.Kind.CHANGED);
+        repeats = review.differences((part, cause) -> part.isSource() && cause == Cause.KEPT);
         storedLosses = review.graph.parts().stream()
                 .flatMap(part -> review.reasons(part).stream())
                 .map(Reason::loss)
                 .filter(loss -> !loss.isEmpty())
                 .map(loss -> "In an earlier run, " + loss)
                 .toList();
+    }
+
+    List<Difference> repeats() {
+        return repeats;
     }
 
     PipelineSummary addTo(PipelineSummary own) {

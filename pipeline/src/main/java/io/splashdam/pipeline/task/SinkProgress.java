@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.streams.engine.log.LogClient;
@@ -107,6 +108,18 @@ public final class SinkProgress {
 
     private boolean hasNoRecords(TopicPartition partition) {
         return isInTarget && !positions.containsKey(partition);
+    }
+
+    /** Refuses a target with a position in a partition that this sink has never read, because it would skip the records before. */
+    void expectOwnPosition(TopicPartition partition) {
+        long position = positions.getOrDefault(partition, 0L);
+        if (position > 0 && !committed.containsKey(partition) && !groupOffsets.hasRead(partition)) {
+            throw new PipelineException(
+                    PipelineException.Reason.CONFLICT,
+                    "the target of " + group + " contains " + partition + " up to offset " + position
+                            + ", but this log has never written it. The pipeline may have a new data directory or another cluster.\n"
+                            + "Use the log that wrote the target, or delete the offsets in the target to write all records of this log");
+        }
     }
 
     /** Returns the offsets of a partition that the sink does not write. */

@@ -295,7 +295,12 @@ public final class SinkTask extends ConnectorTask {
             new SinkRewind(name, rewindable, checked, logClient).run(skipped);
         }
         checked.readPositions(openedSink);
+        // Such a target records no owner, so only its positions show that another log has written it.
+        boolean needsOwnPositions = !isIdempotent && !(connector instanceof ReplacingSinkConnector);
         for (TopicPartition partition : partitions) {
+            if (needsOwnPositions) {
+                checked.expectOwnPosition(partition);
+            }
             long reached = checked.reached(partition);
             long start = checked.start(partition, openedSink, isIdempotent);
             if (reached >= 0) {
@@ -313,7 +318,7 @@ public final class SinkTask extends ConnectorTask {
         }
         // This also commits what the target has stored shortly before a crash.
         checked.renew(clock.millis());
-        if (!checked.isInTarget()) {
+        if (!checked.isInTarget() || needsOwnPositions) {
             offsets.requireOffsets(Set.copyOf(partitions), clock.millis());
         }
     }

@@ -111,8 +111,10 @@ public final class StateServer implements AutoCloseable {
             return new StateServer(site, site.serve(at, ConsoleConfig.OF_APPLICATIONS, engines), at.getAddress());
         } catch (IOException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new StartFailure("Cannot listen for HTTP at " + address + ": " + cause.getMessage()
-                    + (e.getCause() == null ? "" : "; choose another address"));
+            throw new StartFailure(
+                    "Cannot listen for HTTP at " + address + ": " + cause.getMessage()
+                            + (e.getCause() == null ? "" : "; choose another address"),
+                    e);
         }
     }
 

@@ -84,10 +84,7 @@ public final class KnownPartitions {
      * @throws StartFailure if the offset has been lost
      */
     public void expectNew(TopicPartition partition, String toStartOver) {
-        String topicId = recorded().get(key(partition));
-        if (topicId != null
-                && topicId.equals(logClient.topicId(partition.topic()))
-                && logClient.endOffset(partition) > 0) {
+        if (hasRead(partition) && logClient.endOffset(partition) > 0) {
             throw new StartFailure("Group " + group + " has no committed offset for " + partition
                     + ", which it has read before. The offset has expired (offsets.retention.minutes) or has been deleted."
                     + " To continue, set each missing offset to the first unprocessed record with `splashdam groups --reset-offsets --group "
@@ -95,6 +92,12 @@ public final class KnownPartitions {
                     + " --to-offset N --execute`; an earlier offset repeats records, and a later one skips them. "
                     + toStartOver);
         }
+    }
+
+    /** Returns true if the group has ever had an offset for the present topic of a partition. */
+    public boolean hasRead(TopicPartition partition) {
+        String topicId = recorded().get(key(partition));
+        return topicId != null && topicId.equals(logClient.topicId(partition.topic()));
     }
 
     /** Called after offsets have been committed. If the records cannot be written, the next start writes them. */

@@ -108,7 +108,9 @@ public final class LateRecords {
     public void finishRecord(Row in, boolean isTaken, long closedUpToMs, long streamTimeMs) {
         if (!hasReceived) {
             hasReceived = true;
-            closedAtStartMs = in.timestampMs() < streamTimeMs ? closedUpToMs : Long.MIN_VALUE;
+            // The end of an earlier run closes windows without advancing the stream time.
+            boolean isTooOldToClose = in.timestampMs() < streamTimeMs || in.timestampMs() - graceMs < closedUpToMs;
+            closedAtStartMs = isTooOldToClose ? closedUpToMs : Long.MIN_VALUE;
         }
         Origin origin = in.origin();
         TopicPartition read = origin == null || usesWatermarks ? null : origin.read();

@@ -68,6 +68,11 @@ public final class GroupOffsets {
         known.expectNew(partition, toStartOver);
     }
 
+    /** Returns true if a partition is among those of {@link #requireOffsets}. */
+    public boolean hasRead(TopicPartition partition) {
+        return known.hasRead(partition);
+    }
+
     /** Records that the offsets of these partitions have been committed. */
     public void requireOffsets(Set<TopicPartition> partitions, long nowMs) {
         known.onCommitted(partitions, nowMs);

@@ -25,6 +25,12 @@ public final class StartFailure extends StreamsException {
         this(Kind.OTHER, message);
     }
 
+    /** Creates an exception with a message for the user, and its cause. */
+    public StartFailure(String message, Throwable cause) {
+        super(message, cause);
+        this.kind = Kind.OTHER;
+    }
+
     /** Creates an exception of a certain kind, with a message for the user. */
     public StartFailure(Kind kind, String message) {
         super(message);
