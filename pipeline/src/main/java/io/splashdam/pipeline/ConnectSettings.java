@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param commitIntervalMs {@code commit.interval.ms}: the longest time that records wait for others before they are
  *     committed together
  * @param maxCommitBytes {@code commit.max.bytes}: the size at which a commit happens before the interval ends. It also
- *     limits the memory of a task
+ *     limits the memory of a task. -1 for the default; see {@link #commitBytes}
  * @param pollIntervalMs {@code poll.interval.ms}: the longest delay before the next poll of a source that had no records
  * @param skipsBadRecords {@code errors.tolerance}: {@code none} stops the connector at the first bad record, {@code
  *     all} skips bad records
@@ -46,6 +46,11 @@ public record ConnectSettings(
         boolean isOnce) {
     private static final String CONNECT_DEAD_LETTERS = "errors.deadletterqueue.topic.name";
     private static final String TOPIC_CONFIG = "topic.config.";
+    private static final long COMMIT_BYTES = 1 << 20;
+
+    /** A source has two buffers of this size, and a pipeline may have many sources. */
+    private static final long LOAD_COMMIT_BYTES =
+            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 128);
 
     /** The names of all settings except those that begin with {@code topic.config.}. */
     public static final Set<String> KEYS = Set.of(
@@ -64,7 +69,9 @@ public record ConnectSettings(
     /** Validates the settings. */
     public ConnectSettings {
         atLeast("commit.interval.ms", 0, commitIntervalMs);
-        atLeast("commit.max.bytes", 1, maxCommitBytes);
+        if (maxCommitBytes != -1) {
+            atLeast("commit.max.bytes", 1, maxCommitBytes);
+        }
         atLeast("poll.interval.ms", 1, pollIntervalMs);
         atLeast("errors.retry.timeout.ms", -1, retryTimeoutMs);
         atLeast("errors.retry.delay.max.ms", 1, retryMaxDelayMs);
@@ -84,6 +91,15 @@ public record ConnectSettings(
         }
     }
 
+    /**
+     * Returns {@code commit.max.bytes}. The default is 1 MiB, and up to 16 MiB while a source copies existing data.
+     *
+     * @param isLoad true if such a source asks
+     */
+    public long commitBytes(boolean isLoad) {
+        return maxCommitBytes > 0 ? maxCommitBytes : Math.max(COMMIT_BYTES, isLoad ? LOAD_COMMIT_BYTES : 0);
+    }
+
     /** Returns the settings of the dead letter topic. It is never compacted, because dead letters may have no key. */
     public Map<String, String> deadLetterTopicConfig() {
         Map<String, String> config = new LinkedHashMap<>(topicConfig);
@@ -93,7 +109,7 @@ public record ConnectSettings(
 
     /** Returns the default settings. */
     public static ConnectSettings defaults() {
-        return new ConnectSettings(100, 1 << 20, 100, false, null, 300_000, 10_000, -1, Map.of(), null, null, false);
+        return new ConnectSettings(100, -1, 100, false, null, 300_000, 10_000, -1, Map.of(), null, null, false);
     }
 
     /** Returns a copy that declares the classes of the keys and values that a sink reads. Null declares no class. */

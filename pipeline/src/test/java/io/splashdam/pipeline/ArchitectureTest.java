@@ -114,9 +114,9 @@ class ArchitectureTest {
             .belongToAnyOf(Pipeline.class, PipelineBuilder.class);
 
     @ArchTest
-    static final ArchRule onlyTheApiAndTheCommandsUseSavepoints = noClasses()
+    static final ArchRule onlyTheApiTheCommandsAndTheLifeCycleUseSavepoints = noClasses()
             .that()
-            .resideOutsideOfPackages("io.splashdam.pipeline", "..command", "..savepoint")
+            .resideOutsideOfPackages("io.splashdam.pipeline", "..command", "..lifecycle", "..savepoint")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("..savepoint");

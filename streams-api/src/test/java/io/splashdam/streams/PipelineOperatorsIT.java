@@ -9,15 +9,18 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Ranked;
+import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.Watermarks;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,9 +35,11 @@ class PipelineOperatorsIT {
     private static final long START_MS = Instant.parse("2026-03-27T23:00:00Z").toEpochMilli();
 
     private final Rig rig;
+    private final Path restored;
 
     PipelineOperatorsIT(@TempDir Path temp) {
         rig = new Rig(temp);
+        restored = temp.resolve("restored");
         rig.client.createTopic("wide", 4, Map.of());
     }
 
@@ -186,5 +191,56 @@ class PipelineOperatorsIT {
         assertThatThrownBy(() -> run(builder ->
                         builder.stream("wide").groupByKey().windowedBy(other).count()))
                 .hasMessageContaining("from calendar days in Europe/Berlin to calendar days in Asia/Tokyo");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 70", "70, 10", "10, 10"})
+    void idsAreRememberedAfterARestartWithAnotherPeriod(int firstMinutes, int secondMinutes) throws Exception {
+        IntFunction<Consumer<StreamsBuilder>> topology = minutes -> builder -> builder.<String, String>stream("wide")
+                .deduplicate((key, value) -> value, Duration.ofMinutes(minutes))
+                .to("out");
+        List<String> expected = new ArrayList<>();
+        // Enough ids that the expired ones are dropped before their commit.
+        for (int second = 0; second < 12_000; second++) {
+            rig.lines.writeByKey("wide", "k", "id" + second, START_MS + second * 1_000L);
+            expected.add("id" + second);
+        }
+        run(topology.apply(firstMinutes));
+        // Each copy is nine minutes later than its original, and is followed by a new id.
+        for (int second = 12_000; second < 24_000; second += 10) {
+            rig.lines.writeByKey("wide", "k", "id" + (second - 540), START_MS + second * 1_000L);
+            rig.lines.writeByKey("wide", "k", "id" + second, START_MS + second * 1_000L);
+            expected.add("id" + second);
+        }
+        run(topology.apply(secondMinutes));
+        assertThat(rig.lines.values("out")).isEqualTo(expected);
+    }
+
+    @Test
+    void sessionsThatAreExtendedBeforeTheirCommitAreLoggedOnce() throws Exception {
+        for (int minute = 0; minute < 2_000; minute++) {
+            rig.lines.writeByKey("in", "k", "v", START_MS + minute * 60_000L);
+            rig.lines.writeByKey("in", "k", "v", START_MS + minute * 60_000L + 1);
+        }
+        Consumer<StreamsBuilder> topology = builder -> builder.<String, String>stream("in")
+                .groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapAndGrace(Duration.ofSeconds(10), Duration.ofMinutes(2)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count(Materialized.as("counts"))
+                .toStream()
+                .map((window, count) -> KeyValue.pair("", (window.window().start() - START_MS) / 60_000 + "=" + count))
+                .to("out");
+        run(topology, "commit.interval.ms", 60_000, "commit.idle.interval.ms", 0);
+        String changelog = rig.client.cluster().topics().stream()
+                .map(topic -> topic.name())
+                .filter(name -> name.endsWith("-counts-changelog"))
+                .findAny()
+                .orElseThrow();
+        assertThat(rig.client.endOffset(changelog, 0)).isBetween(2_000L, 2_100L);
+
+        rig.lines.writeByKey("in", "k", "v", START_MS + 1_998 * 60_000L);
+        rig.lines.writeByKey("in", "k", "v", START_MS + 3_000 * 60_000L);
+        run(topology, "state.dir", restored.toString());
+        assertThat(rig.lines.values("out")).hasSize(2_000).endsWith("1997=2", "1998=3", "1999=2");
     }
 }

@@ -44,46 +44,44 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
         return true;
     }
 
-    private enum State {
-        FIELD_START,
-        UNQUOTED,
-        QUOTED,
-        AFTER_QUOTE
-    }
-
     /**
      * A line end within a quoted field does not end the record, and quotes within unquoted fields have no meaning. A
      * carriage return at the end of the available bytes is not decided yet, because a line feed may follow.
      */
     @Override
     public int end(byte[] bytes, int from, int to) {
-        State state = State.FIELD_START;
-        for (int i = from; i < to; i++) {
-            byte b = bytes[i];
-            if (b == '\n' && state != State.QUOTED) {
-                return i + 1;
+        int at = from;
+        while (at < to) {
+            byte b = bytes[at++];
+            if (b > '"') {
+                continue;
             }
-            if (b == '\r' && state != State.QUOTED) {
-                if (i + 1 == to) {
-                    return -1;
-                }
-                return bytes[i + 1] == '\n' ? i + 2 : i + 1;
+            if (b == '\n') {
+                return at;
             }
-            state = next(state, b);
+            if (b == '\r') {
+                return at == to ? -1 : bytes[at] == '\n' ? at + 1 : at;
+            }
+            if (b == '"' && (at - 1 == from || bytes[at - 2] == separator)) {
+                at = endOfQuoted(bytes, at, to);
+            }
         }
         return -1;
     }
 
-    private State next(State state, byte b) {
-        boolean isQuote = b == '"';
-        if (state == State.QUOTED) {
-            return isQuote ? State.AFTER_QUOTE : State.QUOTED;
+    /** Returns the index after the closing quote, or {@code to} if there is none. */
+    private static int endOfQuoted(byte[] bytes, int from, int to) {
+        int at = from;
+        while (at < to) {
+            if (bytes[at] != '"') {
+                at++;
+            } else if (at + 1 < to && bytes[at + 1] == '"') {
+                at += 2;
+            } else {
+                return at + 1;
+            }
         }
-        if (isQuote && state != State.UNQUOTED) {
-            // After a quote, this is the second of a doubled one.
-            return State.QUOTED;
-        }
-        return b == separator ? State.FIELD_START : State.UNQUOTED;
+        return to;
     }
 
     @Override
@@ -97,7 +95,7 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
             throw new BadFormat("declares the separator '" + text.charAt(4) + "', not '" + separator + "'");
         }
         List<String> names = fields(text).stream().map(CsvLines::orEmpty).toList();
-        return names.stream().allMatch(String::isBlank) ? List.of() : unique(names);
+        return names.stream().allMatch(String::isBlank) ? List.of() : new CsvColumns(unique(names), key);
     }
 
     /** Makes the column names unique, because the fields of a JSON object need different names. */
@@ -127,7 +125,7 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
         if (record.length == 0) {
             return null;
         }
-        Parsed plain = PlainCsv.parse(record, separator, columns, key);
+        Parsed plain = columns instanceof CsvColumns prepared ? prepared.parse(record, separator) : null;
         return plain != null ? plain : parseAny(record, columns);
     }
 

@@ -150,8 +150,9 @@ public record TextEncoding(@Nullable Charset charset, int markBytes, boolean end
         boolean isLittleEndian = isLittleEndian();
         for (int i = from; i + size <= to; i += size) {
             byte unit = unit(bytes, i, size, isLittleEndian);
-            boolean isSingleCr = unit == '\r' && (i + 2 * size > to || unit(bytes, i + size) != '\n');
-            lines += unit == '\n' || isSingleCr ? 1 : 0;
+            if (unit == '\n' || (unit == '\r' && (i + 2 * size > to || unit(bytes, i + size) != '\n'))) {
+                lines++;
+            }
         }
         return lines;
     }

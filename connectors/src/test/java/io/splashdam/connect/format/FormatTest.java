@@ -48,7 +48,7 @@ class FormatTest {
             StringBuilder text = new StringBuilder();
             random.ints(1 + random.nextInt(5), 0, 12).forEach(i -> text.append(",,\t\\\"ab /~\u007fø".charAt(i)));
             byte[] record = bytes(text.toString());
-            RecordFormat.Parsed plain = PlainCsv.parse(record, format.separator(), columns, format.key());
+            RecordFormat.Parsed plain = new CsvColumns(columns, format.key()).parse(record, format.separator());
             if (plain != null) {
                 RecordFormat.Parsed expected = format.parseAny(record, columns);
                 assertThat(plain.key()).isEqualTo(expected.key());

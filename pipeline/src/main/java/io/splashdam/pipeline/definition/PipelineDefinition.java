@@ -94,6 +94,7 @@ public record PipelineDefinition(PipelineSettings settings, PartGraph graph) {
                 ? own
                 : ApplicationClass.load(type.toString(), loader, settings.classpath());
         Map<String, Object> all = new TreeMap<>(settings.clientSettings());
+        all.put("tasks.follow.threads", "true");
         all.putAll(application.configure(new StreamsConfig(given)).originals());
         StreamsConfig config = new StreamsConfig(all);
         // Invalid settings are reported before anything is opened.

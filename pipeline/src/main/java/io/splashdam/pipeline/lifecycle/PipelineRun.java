@@ -22,6 +22,7 @@ import io.splashdam.pipeline.runtime.Failures;
 import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.runtime.RunSignals;
 import io.splashdam.pipeline.runtime.StartChecks;
+import io.splashdam.pipeline.savepoint.RescaleForThreads;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
@@ -212,6 +213,7 @@ public final class PipelineRun implements AutoCloseable {
         }
         instance.targetOwner().expectOwn(definition.graph().sinks());
         instance.openServers();
+        RescaleForThreads.apply(instance);
         checks.beforeStart(instance, isService, isSecondRun);
         instance.expectRunning();
         return OPENING;

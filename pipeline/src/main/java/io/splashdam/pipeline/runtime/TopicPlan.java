@@ -225,11 +225,24 @@ final class TopicPlan {
 
     private boolean followInput() {
         for (PipelineApplication application : graph.applications()) {
-            if (setFirstOpen(application.writtenTopics(), widest(application.inputs()))) {
+            int count = widest(application.inputs());
+            List<String> inner = application.writtenTopics().stream()
+                    .filter(this::isReadByOneThread)
+                    .toList();
+            if (setFirstOpen(inner, Math.min(1, count)) || setFirstOpen(application.writtenTopics(), count)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Returns true for a topic between applications whose readers would only lose time with several partitions (ADR 227). */
+    private boolean isReadByOneThread(String topic) {
+        List<PipelineApplication> readers = graph.applications().stream()
+                .filter(application -> application.inputs().contains(topic))
+                .toList();
+        return !readers.isEmpty()
+                && readers.stream().allMatch(reader -> reader.outline().followedThreads(logClient) == 1);
     }
 
     private int widest(Collection<String> topics) {

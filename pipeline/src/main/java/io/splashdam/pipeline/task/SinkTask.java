@@ -144,7 +144,7 @@ public final class SinkTask extends ConnectorTask {
         this.rowOrder = new RowOrderCheck(name, system, () -> new Withdrawal(pipelineRecords));
         this.deadLetters = new DeadLetters("sink", this);
         this.decoder = decoder;
-        this.pending = new PendingRecords(settings.maxCommitBytes());
+        this.pending = new PendingRecords(settings.commitBytes(false));
     }
 
     @Override

@@ -191,7 +191,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         if (hasBacklog) {
             beginLoad();
         }
-        hasBacklog = open.poll(this, maxCommitBytes() - pendingBytes);
+        hasBacklog = open.poll(this, Math.min(settings.commitBytes(false), maxCommitBytes() - pendingBytes));
         hasEnded = settings.isOnce() && !hasBacklog;
         boolean endsLoad = loads.onPolled(hasBacklog);
         if (pendingBytes == 0 && offsets.discardIfRepeated()) {
@@ -232,7 +232,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     }
 
     private long maxCommitBytes() {
-        return Math.min(settings.maxCommitBytes(), logClient.maxTransactionBytes() / 2);
+        return Math.min(settings.commitBytes(loads.isOpen()), logClient.maxTransactionBytes() / 2);
     }
 
     private void commit(Source open) throws IOException {
@@ -313,7 +313,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     private static long bytesOf(SourceRecord record) {
         long bytes = (long) length(record.key()) + length(record.value());
-        for (Header header : record.headers()) {
+        for (int i = 0; i < record.headers().size(); i++) {
+            Header header = record.headers().get(i);
             bytes += header.key().length() + length(header.value());
         }
         return bytes;

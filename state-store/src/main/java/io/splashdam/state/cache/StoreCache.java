@@ -144,15 +144,19 @@ public final class StoreCache extends SlotTable {
             saveCommittedValue(slot);
             int marks = fields[(slot << SLOT_SHIFT) + MARKS];
             fields[(slot << SLOT_SHIFT) + MARKS] = marks | DIRTY | UNWRITTEN;
-            if (dirtyCount == dirty.length) {
-                dirty = Arrays.copyOf(dirty, dirtyCount * 2);
-            }
-            dirty[dirtyCount++] = slot;
-            dirtyBytes += entryBytes(slot);
+            addDirty(slot);
             if ((marks & UNWRITTEN) == 0) {
                 addUnwritten(slot);
             }
         }
+    }
+
+    private void addDirty(int slot) {
+        if (dirtyCount == dirty.length) {
+            dirty = Arrays.copyOf(dirty, dirtyCount * 2);
+        }
+        dirty[dirtyCount++] = slot;
+        dirtyBytes += entryBytes(slot);
     }
 
     private void addUnwritten(int slot) {
@@ -259,8 +263,9 @@ public final class StoreCache extends SlotTable {
     }
 
     /**
-     * Drops the entries that are not needed, even if they are unwritten, but only if the others have at most {@code
-     * maxLeftBytes}. All slots then become invalid. No entry may be dirty or unknown.
+     * Drops the entries that are not needed, even if they are dirty, but only if the others have at most {@code
+     * maxLeftBytes}. All slots then become invalid. No entry may be unknown, and none may be dirty if committed
+     * values are kept.
      *
      * @return false if nothing has been dropped
      */
@@ -292,8 +297,13 @@ public final class StoreCache extends SlotTable {
         }
         unwrittenCount = 0;
         unwrittenBytes = 0;
+        dirtyCount = 0;
+        dirtyBytes = 0;
         for (int slot = 0; slot < slots; slot++) {
             addToTable((long) KeyBytes.hash(arena, keyAt(slot), keyLength(slot)) << 32 | (slot + 1));
+            if (isDirty(slot)) {
+                addDirty(slot);
+            }
             if (isUnwritten(slot)) {
                 addUnwritten(slot);
             }
@@ -328,8 +338,9 @@ public final class StoreCache extends SlotTable {
                 fields[fieldsAt + VALUE_AT] = valueAt;
                 fields[fieldsAt + VALUE_LENGTH] = valueLength(slot);
                 fields[fieldsAt + VALUE_CAPACITY] = neededCapacity(slot);
-                fields[fieldsAt + MARKS] = isUnwritten(slot) ? UNWRITTEN : 0;
+                fields[fieldsAt + MARKS] = fields[(slot << SLOT_SHIFT) + MARKS] & (DIRTY | UNWRITTEN);
                 fields[fieldsAt + BEFORE_AT] = 0;
+                fields[fieldsAt + BEFORE_LENGTH] = committedLength(slot);
                 used = valueAt + neededCapacity(slot);
             }
         }

@@ -4,6 +4,9 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.index.KeyTimeIndex;
 import io.splashdam.state.index.SlotList;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,7 @@ public final class RawSessionStore extends SegmentedStore {
             index.add(key, 0, key.length, endMs, startMs, false);
         }
         byte[] composed = compose(segment, key, startMs, endMs);
+        storeSegments.closing().onPut(composed, endMs);
         return store.slot(composed, 0, composed.length);
     }
 
@@ -129,6 +133,7 @@ public final class RawSessionStore extends SegmentedStore {
             if (index != null) {
                 index.add(key, 0, key.length, endMs, startMs, false);
             }
+            storeSegments.closing().onPut(composed, endMs);
             store.put(slot, value, 0, value.length);
         }
     }
@@ -183,14 +188,33 @@ public final class RawSessionStore extends SegmentedStore {
         return new SessionCursor(store, fromKey, toKey, fromMs, latestStartMs, lastEndMs);
     }
 
+    /** Holds a copy of a session. {@code storedKey} is its key in the {@link RawStore}. */
+    // Sessions are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Session(byte[] key, long startMs, long endMs, byte[] storedKey, byte[] value) {}
+
     /**
-     * Returns the sessions of all keys that end at {@code earliestEndMs} or later, for their final results. It includes
+     * Returns the sessions of all keys that end between two times, both inclusive, for their final results. It includes
      * those whose age is exactly the retention time, which other methods no longer return, but which may still be open.
-     * It may leave out those that end after {@code latestEndMs}.
+     * It is fast if the times advance from call to call.
      */
-    public SessionCursor findClosing(long earliestEndMs, long latestEndMs) {
+    public List<Session> findClosing(long earliestEndMs, long latestEndMs) {
         long fromMs = Math.max(earliestEndMs, storeSegments.minRetainedMs() - 1);
-        return new SessionCursor(store, null, null, fromMs, Long.MAX_VALUE, latestEndMs);
+        List<Session> found = new ArrayList<>();
+        for (byte[] stored : storeSegments.closing().between(fromMs, latestEndMs)) {
+            byte[] value = store.get(stored);
+            if (value != null) {
+                int keyEnd = stored.length - 2 * Long.BYTES;
+                long startMs = ByteBuffer.wrap(stored).getLong(stored.length - Long.BYTES);
+                found.add(new Session(
+                        Arrays.copyOfRange(stored, Long.BYTES, keyEnd),
+                        startMs,
+                        ClosingSessions.endMs(stored),
+                        stored,
+                        value));
+            }
+        }
+        return found;
     }
 
     /**

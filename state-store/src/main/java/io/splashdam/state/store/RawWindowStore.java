@@ -31,7 +31,6 @@ public final class RawWindowStore extends SegmentedStore {
     private final boolean retainsDuplicates;
     private final ExpectedKeys expected = new ExpectedKeys();
     private byte[] composed = new byte[64];
-    private boolean filtersKeys;
 
     /** Creates a view of {@code store}. */
     public RawWindowStore(RawStore store) {
@@ -51,14 +50,6 @@ public final class RawWindowStore extends SegmentedStore {
     }
 
     /**
-     * Keeps a Bloom filter of the keys once the {@linkplain #keepIndex index} no longer fits, and with the same limit. It
-     * pays if most keys that {@link #find} gets are not in the store.
-     */
-    public void filterKeys() {
-        filtersKeys = true;
-    }
-
-    /**
      * Finds the windows of a key that start from {@code fromMs} to {@code toMs}, both inclusive. Adds their slots to
      * {@code into} in ascending order.
      */
@@ -69,9 +60,7 @@ public final class RawWindowStore extends SegmentedStore {
         }
         KeyTimeIndex index = storeSegments.index();
         if (index == null || !index.covers(liveFromMs)) {
-            if (index == null || !filtersKeys || storeSegments.mayContain(bytes, at, length, liveFromMs, toMs)) {
-                findByCursor(Arrays.copyOfRange(bytes, at, at + length), liveFromMs, toMs, into);
-            }
+            findByCursor(Arrays.copyOfRange(bytes, at, at + length), liveFromMs, toMs, into);
             return;
         }
         int first = into.count();
@@ -93,7 +82,6 @@ public final class RawWindowStore extends SegmentedStore {
     }
 
     private void index(byte[] bytes, int at, int length, long startMs, int number) {
-        storeSegments.onKey(startMs, bytes, at, length);
         KeyTimeIndex index = storeSegments.index();
         if (index != null) {
             index.add(bytes, at, length, startMs, number, retainsDuplicates);
@@ -218,6 +206,34 @@ public final class RawWindowStore extends SegmentedStore {
             }
         }
         return latestMs;
+    }
+
+    /**
+     * Drops the expired windows from the heap, also those that have not been committed. They never reach the changelog, and cause no
+     * early commit. All slots become invalid, so the caller must be the only user of the store. Requires {@link #useWatermarks}.
+     */
+    public void dropExpired() {
+        if (!store.allowsCommittedReads()) {
+            // With this change, nothing is written to the backend before the time has been committed too.
+            storeStreamTime();
+            store.writeBack().dropBefore(storeSegments.minRetainedMs());
+        }
+    }
+
+    /** Returns a time after which no window starts, or -1 if the store has never had one. */
+    public long endOfLastSegmentMs() {
+        long startMs = storeSegments.lastSegmentMs();
+        return storeSegments.last() < 0 ? -1 : startMs + Math.min(segmentMs() - 1, Long.MAX_VALUE - startMs);
+    }
+
+    /** Returns what {@link #setMark} stored last, or null. */
+    public byte @Nullable [] mark() {
+        return storeSegments.mark();
+    }
+
+    /** Stores a value beside the windows, for an operator that needs more than one {@linkplain #storedTimeMs(long) time}. */
+    public void setMark(byte[] value) {
+        storeSegments.setMark(value);
     }
 
     /** Returns all windows. */

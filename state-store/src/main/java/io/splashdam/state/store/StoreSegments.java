@@ -52,8 +52,8 @@ final class StoreSegments {
     private long maxIndexBytes;
     private @Nullable KeyTimeIndex index;
 
-    /** Null until {@link #mayContain} needs it. */
-    private @Nullable StoredKeys storedKeys;
+    /** Null until {@link RawSessionStore} needs it. */
+    private @Nullable ClosingSessions closing;
 
     /** Null if expired entries are neither returned nor kept. */
     private volatile @Nullable ExpiredSegments expired;
@@ -223,9 +223,6 @@ final class StoreSegments {
     void onWritten() {
         firstInBackend = firstNeeded();
         used.headSet(firstInBackend).clear();
-        if (storedKeys != null) {
-            storedKeys.filter().dropBefore(firstInBackend);
-        }
     }
 
     /**
@@ -252,8 +249,8 @@ final class StoreSegments {
         latestPutMs = UNKNOWN_MS;
         sequence = -1;
         longestSessionMs = UNKNOWN_MS;
+        closing = null;
         index = null;
-        storedKeys = null;
         expired = expired == null ? null : new ExpiredSegments(store.maxUncommittedBytes());
     }
 
@@ -265,7 +262,6 @@ final class StoreSegments {
         }
         indexedSpanMs = Math.max(indexedSpanMs, spanMs);
         index = null;
-        storedKeys = null;
     }
 
     void keepLimit() {
@@ -290,19 +286,11 @@ final class StoreSegments {
         return present;
     }
 
-    /** See {@link StoredKeys#mayContain}. */
-    boolean mayContain(byte[] key, int at, int length, long fromMs, long toMs) {
-        if (storedKeys == null) {
-            storedKeys = new StoredKeys(store, maxIndexBytes);
+    ClosingSessions closing() {
+        if (closing == null) {
+            closing = new ClosingSessions(store);
         }
-        return storedKeys.mayContain(key, at, length, fromMs, toMs);
-    }
-
-    /** Must be called before a window of a key is written. */
-    void onKey(long timeMs, byte[] key, int at, int length) {
-        if (storedKeys != null) {
-            storedKeys.filter().add(timeMs / shape.segmentMs(), key, at, length);
-        }
+        return closing;
     }
 
     /** Fills the index with the entries of the store, beginning with the latest segment, until it is full. */
@@ -421,6 +409,14 @@ final class StoreSegments {
     /** Stores a time beside the entries. Its meaning depends on the kind of store. */
     void storedTimeMs(long timeMs) {
         storeTime(MARK, timeMs);
+    }
+
+    byte @Nullable [] mark() {
+        return store.get(keyOf(MARK));
+    }
+
+    void setMark(byte[] value) {
+        store.put(keyOf(MARK), value);
     }
 
     private long time(byte which) {

@@ -81,10 +81,21 @@ final class WriteBack {
             return (cache.valueLength(slot) >= 0 && timeMs >= firstReadMs)
                     || (cache.isUnwritten(slot) && written.mayContain(timeMs));
         };
+        return retain(isNeeded, limit.maxRetainedBytes());
+    }
+
+    /** Implements {@link RawWindowStore#dropExpired}. */
+    void dropBefore(long firstMs) {
+        store.load();
+        objects.writePending();
+        retain(slot -> lookup.timeMs(slot) >= firstMs || lookup.timeMs(slot) == Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    private boolean retain(IntPredicate isNeeded, long maxLeftBytes) {
         synchronized (cache) {
             store.reader().clearSorted();
             objects.clear();
-            return cache.retain(isNeeded, limit.maxRetainedBytes(), limit.bytes());
+            return cache.retain(isNeeded, maxLeftBytes, limit.bytes());
         }
     }
 

@@ -15,13 +15,11 @@ import io.splashdam.state.store.StateStores;
 import io.splashdam.state.store.WindowCursor;
 import io.splashdam.state.store.WindowWalk;
 import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,9 +102,7 @@ class WindowedStoresTest {
         if (seed > 2) {
             windows.keepIndex(10_000);
         }
-        if (seed > 4) {
-            windows.filterKeys();
-        }
+
         return windows;
     }
 
@@ -136,25 +132,6 @@ class WindowedStoresTest {
         }
     }
 
-    @Test
-    void aFilterAvoidsMostCursorsAndHidesNoKey() {
-        AtomicInteger cursors = new AtomicInteger();
-        try (StateStores stores = new StateStores(SPECS, counting(cursors), 250_000)) {
-            RawWindowStore windows = windows(stores, "d", 5);
-            for (int id = 0; id < 20_000; id++) {
-                assertThat(count(windows, id)).isZero();
-                windows.put(key(id), id * 7L, new byte[] {1});
-                if (id % 3_000 == 0) {
-                    stores.commit(Map.of("d", (long) id));
-                    stores.write();
-                }
-            }
-
-            assertThat(cursors.get()).isLessThan(1_000);
-            assertThat(IntStream.range(0, 20_000)).allMatch(id -> count(windows, id) == 1);
-        }
-    }
-
     private static StateBackend counting(AtomicInteger cursors) {
         StateBackend backend = new MemoryBackend(SPECS.size());
         return (StateBackend) Proxy.newProxyInstance(
@@ -164,16 +141,6 @@ class WindowedStoresTest {
                     cursors.addAndGet(method.getName().equals("range") ? 1 : 0);
                     return method.invoke(backend, arguments);
                 });
-    }
-
-    private static byte[] key(int id) {
-        return ("id-" + id).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static int count(RawWindowStore windows, int id) {
-        SlotList found = new SlotList();
-        windows.find(key(id), 0, key(id).length, 0, 150_000, found);
-        return found.count();
     }
 
     @Test

@@ -179,6 +179,16 @@ final class EmbeddedSource implements RecordSource {
     }
 
     @Override
+    public boolean hasBacklog() {
+        for (Input input : inputs) {
+            if (!input.reader.isPaused() && !isReadToEnd(input.partition)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
     public boolean isReadToEnd(TopicPartition partition) {
         Input input = byPartition.get(partition);
         return input == null || input.isDeleted || (input.decoder.isEmpty() && input.reader.isAtEnd());

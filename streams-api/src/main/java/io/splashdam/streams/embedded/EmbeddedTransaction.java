@@ -99,7 +99,7 @@ final class EmbeddedTransaction implements OutputTransaction {
             LocalTransactionalProducer transaction, List<TopicBatches> batches) {
         transaction.begin();
         for (TopicBatches part : batches) {
-            transaction.append(part.topic(), part.partition(), part.batches());
+            transaction.appendBuilt(part.topic(), part.partition(), part.batches());
         }
         if (!offsets.isEmpty()) {
             transaction.sendOffsets(new LocalGroupMember(group, -1, UNKNOWN_MEMBER_ID), offsets, metadata);

@@ -1,11 +1,11 @@
 package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.record.BatchBuilder;
-import io.splashdam.broker.record.RecordHeader;
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +24,12 @@ final class PartitionOutput {
     private final BatchBuilder builder = new BatchBuilder(MAX_BATCH_BYTES);
     private ByteBuffer current = ByteBuffer.allocate(FIRST_BYTES);
     private ByteBuffer full = ByteBuffer.allocate(0);
-    private ByteBuffer keyView = current.duplicate();
-    private ByteBuffer valueView = current.duplicate();
+    private final ByteSink headers = new ByteSink(64);
+
+    // Consecutive records usually have the same header.
+    private String lastHeaderKey = "";
+    private byte[] lastHeaderKeyBytes = {};
+
     private long records;
 
     /** The size of the batches in {@link #full} before compression. */
@@ -56,33 +60,38 @@ final class PartitionOutput {
             finishBatch();
         }
         records++;
-        long timestampMs = serialized.timestampMs();
-        if (serialized.headers().isEmpty()) {
-            builder.append(timestampMs, key.bytes(), key.at(), key.length(), value.bytes(), value.at(), value.length());
-            return;
+        encode(serialized.headers());
+        builder.append(
+                serialized.timestampMs(),
+                key.bytes(),
+                key.at(),
+                key.length(),
+                value.bytes(),
+                value.at(),
+                value.length(),
+                headers.array(),
+                headers.size());
+    }
+
+    private void encode(List<Header> all) {
+        headers.clear();
+        headers.writeVarlong(all.size());
+        for (int i = 0; i < all.size(); i++) {
+            Header header = all.get(i);
+            if (!lastHeaderKey.equals(header.key())) {
+                lastHeaderKey = header.key();
+                lastHeaderKeyBytes = lastHeaderKey.getBytes(StandardCharsets.UTF_8);
+            }
+            encodeSized(lastHeaderKeyBytes);
+            encodeSized(header.value());
         }
-        keyView = viewOf(keyView, key.bytes());
-        valueView = viewOf(valueView, value.bytes());
-        builder.append(timestampMs, slice(keyView, key), slice(valueView, value), recordHeaders(serialized.headers()));
     }
 
-    /** Returns a buffer over {@code bytes}. Reuses {@code view} if it already refers to the same array. */
-    private static ByteBuffer viewOf(ByteBuffer view, byte[] bytes) {
-        return view.array() == bytes ? view : ByteBuffer.wrap(bytes);
-    }
-
-    private static @Nullable ByteBuffer slice(ByteBuffer view, Field field) {
-        return field.length() < 0
-                ? null
-                : view.limit(field.at() + field.length()).position(field.at());
-    }
-
-    private static List<RecordHeader> recordHeaders(List<Header> headers) {
-        List<RecordHeader> converted = new ArrayList<>(headers.size());
-        for (Header header : headers) {
-            converted.add(new RecordHeader(header.key(), header.value()));
+    private void encodeSized(byte @Nullable [] bytes) {
+        headers.writeVarlong(bytes == null ? -1 : bytes.length);
+        if (bytes != null) {
+            headers.write(bytes, 0, bytes.length);
         }
-        return converted;
     }
 
     private void finishBatch() {

@@ -68,6 +68,11 @@ final class IsoTimes {
         add(module, ZoneOffset.class, ZoneOffset::getId, by(ZoneOffset::of, ZoneOffset::from));
     }
 
+    /** Returns null unless a range of bytes has the usual form of an instant. Throws a {@link DateTimeException} if its day does not exist. */
+    static @Nullable Instant usualInstant(byte[] text, int at, int length) {
+        return InstantText.parseUsual(text, at, length);
+    }
+
     private static <T> BiFunction<TimeText, String, T> by(Function<String, T> standard, TemporalQuery<T> from) {
         return (rules, text) -> rules.other(text, standard, from);
     }
@@ -139,6 +144,11 @@ final class IsoTimes {
             }
             // An empty text is null, as for numbers.
             return in.getText().isEmpty() ? null : read(in.getText(), context);
+        }
+
+        /** Returns true if a text in the usual form of an {@code Instant} gives that instant. */
+        boolean readsPlainInstants() {
+            return type == Instant.class && !rules.hasPattern();
         }
 
         /** Returns null if the text is empty or invalid. */

@@ -3,6 +3,13 @@ package io.splashdam.streams.serde;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.state.cache.KeyBytes;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Reads the tokens of plain JSON: texts without escapes, short numbers without an exponent, {@code true}, {@code false} and
  * {@code null}. A method returns false at anything else, whether it is valid JSON or not. Owned by one thread.
@@ -18,6 +25,10 @@ final class PlainJsonCursor {
     private static final int MAX_DIGITS_BEFORE_POINT = 15;
 
     private static final int MAX_DIGITS_AFTER_POINT = 25;
+
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long ONES = 0x0101010101010101L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
 
     private final byte[] bytes;
     private final int end;
@@ -48,13 +59,8 @@ final class PlainJsonCursor {
 
     /** Skips the given bytes, if they come next. */
     boolean skip(byte[] expected) {
-        if (end - at < expected.length) {
+        if (end - at < expected.length || !KeyBytes.areEqual(bytes, at, expected, 0, expected.length)) {
             return false;
-        }
-        for (int i = 0; i < expected.length; i++) {
-            if (bytes[at + i] != expected[i]) {
-                return false;
-            }
         }
         at += expected.length;
         return true;
@@ -72,7 +78,7 @@ final class PlainJsonCursor {
 
     private boolean nextText() {
         int allBits = 0;
-        for (int i = at + 1; i < end; i++) {
+        for (int i = endOfOrdinary(at + 1); i < end; i++) {
             int next = bytes[i] & 0xff;
             if (next == '"') {
                 valueAt = at + 1;
@@ -88,6 +94,21 @@ final class PlainJsonCursor {
             allBits |= next;
         }
         return false;
+    }
+
+    /** Skips ASCII other than quotes, backslashes and control characters, eight bytes at a time. It may stop early. */
+    private int endOfOrdinary(int from) {
+        int next = from;
+        for (; next < end && next <= bytes.length - Long.BYTES; next += Long.BYTES) {
+            long word = (long) LONG.get(bytes, next);
+            // A subtraction sets the high bit of a byte that is too small. It can also set those of later bytes.
+            long special = ((word - ' ' * ONES) | ((word ^ '"' * ONES) - ONES) | ((word ^ '\\' * ONES) - ONES) | word)
+                    & HIGH_BITS;
+            if (special != 0) {
+                return next + Long.numberOfTrailingZeros(special) / Byte.SIZE;
+            }
+        }
+        return next;
     }
 
     private boolean nextWord() {
@@ -123,6 +144,12 @@ final class PlainJsonCursor {
 
     String text() {
         return new String(bytes, valueAt, valueEnd - valueAt, isAscii ? ISO_8859_1 : UTF_8);
+    }
+
+    /** Returns null unless the value has the usual form of an instant. Throws a {@code DateTimeException} if its day does not exist. */
+    @Nullable
+    Instant instant() {
+        return IsoTimes.usualInstant(bytes, valueAt, valueEnd - valueAt);
     }
 
     /** Returns the integer that the value is, with or without quotes, or else {@link #NO_INTEGER}. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -20,6 +21,7 @@ final class PlainScalar {
         DECIMAL,
         BOOLEAN,
         CONSTANT,
+        INSTANT,
         TIME
     }
 
@@ -47,7 +49,7 @@ final class PlainScalar {
                 MethodType.methodType(component.getType().getRawClass()).wrap().returnType();
         JsonDeserializer<?> deserializer = component.getValueDeserializer();
         if (deserializer instanceof IsoTimes.Reader<?> times) {
-            return new PlainScalar(Kind.TIME, times::readIfValid);
+            return new PlainScalar(times.readsPlainInstants() ? Kind.INSTANT : Kind.TIME, times::readIfValid);
         }
         if (JacksonAnnotations.isPlainEnum(type)) {
             Map<String, Object> constants = new HashMap<>();
@@ -75,7 +77,13 @@ final class PlainScalar {
             case DECIMAL -> in.isDecimal() ? new BigDecimal(in.text()) : null;
             case BOOLEAN -> in.is("true") || in.is("false") ? in.is("true") : null;
             case CONSTANT, TIME -> in.isText() ? parse.apply(in.text()) : null;
+            case INSTANT -> in.isText() ? readInstant(in) : null;
         };
+    }
+
+    private @Nullable Object readInstant(PlainJsonCursor in) {
+        Instant usual = in.instant();
+        return usual != null ? usual : parse.apply(in.text());
     }
 
     private static @Nullable Integer readInt(long number) {

@@ -42,6 +42,7 @@ final class TimeText {
     private static final Pattern REMOTE_YEAR = Pattern.compile("(\\d{4,9})(-\\d\\d.*?)( BC)?");
 
     private static final int YEAR_DIGITS = 4;
+    private static final int DATE_LENGTH = "2026-03-01".length();
     private static final DateTimeFormatter ISO_YEAR = DateTimeFormatter.ofPattern("uuuu", Locale.ROOT);
 
     /** The lenient offset accepts {@code +05}, {@code +0530} and {@code +05:30}. */
@@ -178,6 +179,14 @@ final class TimeText {
     }
 
     LocalDateTime localDateTime(String text) {
+        // The usual forms need no formatter.
+        Instant inUtc = formatter != null
+                ? null
+                : InstantText.parseUsual(
+                        text.length() == DATE_LENGTH ? text + "T00:00:00Z" : text.replace(' ', 'T') + 'Z');
+        if (inUtc != null) {
+            return LocalDateTime.ofInstant(inUtc, ZoneOffset.UTC);
+        }
         TemporalAccessor parsed = parse(text);
         // A pattern with a zone says that the zone is expected.
         if (formatter == null && parsed.query(TemporalQueries.zone()) != null) {

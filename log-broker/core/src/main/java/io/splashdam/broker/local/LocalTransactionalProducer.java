@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.coordinator.transaction.EmbeddedProducer;
 import io.splashdam.broker.partition.Partition;
+import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -108,10 +109,19 @@ public final class LocalTransactionalProducer implements AutoCloseable {
      *     ByteBuffer)}. The transaction stays open and unchanged.
      */
     public void append(String topic, int partition, ByteBuffer batches) {
+        requireOpen();
+        check.require(broker.partition(topic, partition), batches);
+        appendBuilt(topic, partition, batches);
+    }
+
+    /**
+     * Adds batches like {@link #append}, but does not read their records, which would decompress them. The caller must have
+     * built them with a {@link BatchBuilder} since its last commit, with a key for each record of a compacted topic.
+     */
+    public void appendBuilt(String topic, int partition, ByteBuffer batches) {
         LocalTransaction to = requireOpen();
         Partition found = broker.partition(topic, partition);
         requireSizeWithinLimit(to, batches.remaining());
-        check.require(found, batches);
         requireNoProducer(batches);
         to.add(found, batches);
     }

@@ -25,6 +25,7 @@ public final class BatchBuilder {
     public static final int DEFAULT_MAX_BATCH_BYTES = 16 * 1024;
 
     private static final List<RecordHeader> NO_HEADERS = List.of();
+    private static final byte[] ZERO_HEADERS = {0};
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
     private static final int NULL = -1;
     private static final long NO_TIMESTAMP = -1;
@@ -135,7 +136,7 @@ public final class BatchBuilder {
     public void append(long timestampMs, byte @Nullable [] key, byte @Nullable [] value, List<RecordHeader> headers) {
         int keyBytes = key == null ? NULL : key.length;
         int valueBytes = value == null ? NULL : value.length;
-        beginRecord(timestampMs, keyBytes, valueBytes, headers);
+        beginRecord(timestampMs, keyBytes, valueBytes, sizeOfHeaders(headers));
         putVarint(keyBytes);
         if (key != null) {
             putBytes(key);
@@ -153,12 +154,30 @@ public final class BatchBuilder {
      */
     public void append(
             long timestampMs, byte[] key, int keyAt, int keyBytes, byte[] value, int valueAt, int valueBytes) {
-        beginRecord(timestampMs, keyBytes, valueBytes, NO_HEADERS);
+        append(timestampMs, key, keyAt, keyBytes, value, valueAt, valueBytes, ZERO_HEADERS, ZERO_HEADERS.length);
+    }
+
+    /**
+     * Appends a record from ranges of arrays, like the method without headers.
+     *
+     * @param headers begins with the headers in the format of a record, including their number
+     */
+    public void append(
+            long timestampMs,
+            byte[] key,
+            int keyAt,
+            int keyBytes,
+            byte[] value,
+            int valueAt,
+            int valueBytes,
+            byte[] headers,
+            int headerBytes) {
+        beginRecord(timestampMs, keyBytes, valueBytes, headerBytes);
         putVarint(keyBytes);
         putBytes(key, keyAt, Math.max(keyBytes, 0));
         putVarint(valueBytes);
         putBytes(value, valueAt, Math.max(valueBytes, 0));
-        putVarint(0);
+        putBytes(headers, 0, headerBytes);
     }
 
     /**
@@ -174,7 +193,7 @@ public final class BatchBuilder {
             long timestampMs, @Nullable ByteBuffer key, @Nullable ByteBuffer value, List<RecordHeader> headers) {
         int keyBytes = key == null ? NULL : key.remaining();
         int valueBytes = value == null ? NULL : value.remaining();
-        beginRecord(timestampMs, keyBytes, valueBytes, headers);
+        beginRecord(timestampMs, keyBytes, valueBytes, sizeOfHeaders(headers));
         putVarint(keyBytes);
         if (key != null) {
             putBytes(key, key.position(), keyBytes);
@@ -189,7 +208,7 @@ public final class BatchBuilder {
     /** Appends a copy of the record that a cursor points to. Only its offset and timestamp deltas change. */
     public void append(RecordView record) {
         List<RecordHeader> headers = record.headers();
-        beginRecord(record.timestampMs(), record.keyBytes(), record.valueBytes(), headers);
+        beginRecord(record.timestampMs(), record.keyBytes(), record.valueBytes(), sizeOfHeaders(headers));
         putVarint(record.keyBytes());
         putBytes(record.buffer(), record.keyPosition(), Math.max(record.keyBytes(), 0));
         putVarint(record.valueBytes());
@@ -251,7 +270,7 @@ public final class BatchBuilder {
                 | (isControl ? BatchView.CONTROL_BIT : 0));
     }
 
-    private void beginRecord(long timestampMs, int keyBytes, int valueBytes, List<RecordHeader> headers) {
+    private void beginRecord(long timestampMs, int keyBytes, int valueBytes, int headerBytes) {
         if (count == 0) {
             baseTimestamp = timestampMs;
         }
@@ -262,7 +281,7 @@ public final class BatchBuilder {
                 + Varints.sizeOf(count)
                 + sizeOfBytes(keyBytes)
                 + sizeOfBytes(valueBytes)
-                + sizeOfHeaders(headers);
+                + headerBytes;
         reserve(MAX_RECORD_OVERHEAD_BYTES + bodyBytes);
         putVarint(bodyBytes);
         buffer.put(at++, (byte) 0);

@@ -145,13 +145,7 @@ public record InstanceContext(
 
     StreamThread thread(int number, Supplier<ThreadTasks> tasks, StreamThread.Listener listener) {
         return new StreamThread(
-                ids.streamThread(number),
-                tasks,
-                settings.number("commit.interval.ms"),
-                settings.idleCommitIntervalMs(logClient),
-                clock,
-                metrics,
-                listener);
+                ids.streamThread(number), tasks, settings.commitIntervals(logClient), clock, metrics, listener);
     }
 
     /** Returns the settings of one of {@code threadCount} threads that share the cache. */

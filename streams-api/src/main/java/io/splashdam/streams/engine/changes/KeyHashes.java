@@ -3,14 +3,18 @@ package io.splashdam.streams.engine.changes;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.operator.foreignkey.ForeignKeyNodes;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
+import io.splashdam.streams.engine.operator.window.IdHeader;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.task.IdPartitioner;
 import io.splashdam.streams.engine.task.JoinPlacement;
 import io.splashdam.streams.engine.task.KeyOwner;
 import io.splashdam.streams.engine.task.PartitionHash;
@@ -24,10 +28,12 @@ import io.splashdam.streams.engine.topology.TopologyNode;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out from a plan which bytes of a serialized key decide its task. Used by one thread. */
@@ -83,10 +89,15 @@ final class KeyHashes {
                     0,
                     tasks);
         }
-        return owner(keys, source.keySerde(), keys.hash.topic(), tasks);
+        return owner(keys, isById(source) ? Serdes.ByteArray() : source.keySerde(), keys.hash.topic(), tasks);
     }
 
-    /** Returns the same for the left keys in the subscriptions that a sink of {@link #subscribing} writes. */
+    /** Returns the function that gives the key of {@link #ofTopic} for a row of that topic. */
+    Function<Row, Field> hashedKeys(SourceNode source) {
+        return isById(source) ? row -> Field.of(IdHeader.digestOf(row), StandardCodecs.BYTE_ARRAY) : Row::key;
+    }
+
+    /** Returns the tasks for the left keys in the subscriptions that a sink of {@link #subscribing} writes. */
     ToIntFunction<ByteBuffer> ofLeftKeys(SinkNode subscribing, int tasks) {
         Keys keys = keysFrom(parent(subscribing));
         SinkNode responses = sinks().filter(sink -> sink.partitioner() == ForeignKeyNodes.TO_LEFT_ROW
@@ -116,6 +127,10 @@ final class KeyHashes {
                                 : Stream.empty())
                 .max(Comparator.comparing(isReceiver::test).thenComparing(node -> node.mayWrite(List.of(store))))
                 .orElseThrow();
+    }
+
+    private boolean isById(SourceNode source) {
+        return parent(source) instanceof SinkNode sink && sink.partitioner() instanceof IdPartitioner;
     }
 
     private Keys keysFrom(TopologyNode node) {
@@ -150,7 +165,8 @@ final class KeyHashes {
         if (sink.partitioner() == ForeignKeyNodes.TO_LEFT_ROW) {
             return keysFrom(parent(subscribing(sink)));
         }
-        var hash = new KeyRoute.Hash(sink.keySerde(), topology.logTopic(applicationId, sink.topic()), false, 0);
+        Serde<?> hashed = isById(source) ? Serdes.ByteArray() : sink.keySerde();
+        var hash = new KeyRoute.Hash(hashed, topology.logTopic(applicationId, sink.topic()), false, 0);
         return new Keys(
                 hash,
                 sink.partitioner() instanceof KeyPrefixPartitioner prefix ? prefix.withoutLastBytes() : 0,

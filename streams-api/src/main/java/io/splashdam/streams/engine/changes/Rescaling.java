@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.RepartitionTopics;
 import io.splashdam.streams.engine.log.RowReceiver;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
 import io.splashdam.streams.engine.plan.EngineConfig;
@@ -50,6 +51,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
@@ -261,10 +263,11 @@ public final class Rescaling {
                 return new UnreadRows(read, next);
             }
             ToIntFunction<ByteBuffer> owner = hashes.ofTopic(source, count);
-            return new UnreadRows(
-                    read,
-                    (partition, offset, row) -> next.accept(
-                            row.key().isNull() ? partition : owner.applyAsInt(bytes(row.key(), 0)), offset, row));
+            Function<Row, Field> keys = hashes.hashedKeys(source);
+            return new UnreadRows(read, (partition, offset, row) -> {
+                Field key = keys.apply(row);
+                next.accept(key.isNull() ? partition : owner.applyAsInt(bytes(key, 0)), offset, row);
+            });
         }));
     }
 

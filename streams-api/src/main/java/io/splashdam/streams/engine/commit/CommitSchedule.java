@@ -3,17 +3,34 @@ package io.splashdam.streams.engine.commit;
 /**
  * Decides when to commit. While there is input to process, a commit begins one interval after the end of the last one,
  * so that slow commits cover more records, or when a limit has been reached. When all input has been processed and no commit is pending, it begins earlier, because neither the
- * thread nor the disk is busy.
+ * thread nor the disk is busy. While the thread is behind its input, the interval grows to the time for which it has been behind
+ * (ADR 205).
  *
  * <p>Has no side effects and reads no clock.
  */
 public final class CommitSchedule {
-    private final long intervalMs;
-    private final long idleIntervalMs;
+    private final Intervals intervals;
     private long lastMs;
 
     /** When the last commit was last seen pending. */
     private long endedMs;
+
+    /** When the thread last had no records left that it could process. */
+    private long caughtUpMs;
+
+    /**
+     * Holds the times between two commits.
+     *
+     * @param idleMs the minimum if there is no more input
+     * @param busyMs the time if there is more input
+     * @param backlogMs the maximum if the thread has been behind its input for long
+     */
+    public record Intervals(long idleMs, long busyMs, long backlogMs) {
+        public Intervals {
+            idleMs = Math.min(idleMs, busyMs);
+            backlogMs = Math.max(busyMs, backlogMs);
+        }
+    }
 
     /** States whether a limit requires an early commit. */
     public enum Pressure {
@@ -47,12 +64,18 @@ public final class CommitSchedule {
         }
     }
 
-    /** @param idleIntervalMs the minimum time between two commits that begin because there is no more input */
-    public CommitSchedule(long intervalMs, long idleIntervalMs, long nowMs) {
-        this.intervalMs = intervalMs;
-        this.idleIntervalMs = Math.min(idleIntervalMs, intervalMs);
+    public CommitSchedule(Intervals intervals, long nowMs) {
+        this.intervals = intervals;
         this.lastMs = nowMs;
         this.endedMs = nowMs;
+        this.caughtUpMs = nowMs;
+    }
+
+    /** Called after each time slice. A thread is behind if it has made progress, and more records are waiting. */
+    public void onWorked(long nowMs, boolean isBehind) {
+        if (!isBehind || nowMs < caughtUpMs) {
+            caughtUpMs = nowMs;
+        }
     }
 
     /** @param hasRead false if the last poll has found no records */
@@ -87,6 +110,7 @@ public final class CommitSchedule {
     private long dueInMs(long nowMs, boolean isBusy) {
         lastMs = Math.min(lastMs, nowMs);
         endedMs = Math.min(endedMs, nowMs);
-        return Math.max(0, isBusy ? endedMs - nowMs + intervalMs : lastMs - nowMs + idleIntervalMs);
+        long busyMs = Math.max(intervals.busyMs, Math.min(intervals.backlogMs, endedMs - caughtUpMs));
+        return Math.max(0, isBusy ? endedMs - nowMs + busyMs : lastMs - nowMs + intervals.idleMs);
     }
 }

@@ -56,7 +56,7 @@ final class DslTop<K, V, G> {
         WindowCut windows = table.keySerde == null ? table.origin.windows() : null;
         this.rows = new RowSerde<>(table.keySerde, table.valueSerde, windows == null ? null : windows::windowedSerde);
         this.values = Objects.requireNonNullElse(how.valueSerde(), rows);
-        this.spec = new Ranking.Spec(store + "-rows", rows, n, (Comparator<Object>) order);
+        this.spec = new Ranking.Spec(store + "-rows", rows, n, (Comparator<Object>) order, false);
     }
 
     KTable<G, List<Ranked<K, V>>> ofTable(KeyValueMapper<? super K, ? super V, ? extends G> group) {
@@ -77,7 +77,8 @@ final class DslTop<K, V, G> {
         var changes = new WindowedChanges(cut.isFinal() ? Emit.ON_WINDOW_CLOSE : Emit.ON_WINDOW_UPDATE, demand, false);
         var top = new StoredWindows<>(cut, how, store, how.keySerde(), values, changes);
         table.graph.builder().addStore(top.spec(), top.serdes());
-        OperatorFactory operator = WindowAggregate.ranking(top.kept(), cut.windows(), changes, spec);
+        OperatorFactory operator = WindowAggregate.ranking(
+                top.kept(), cut.windows(), changes, table.origin.hasFinalRows() ? spec.ofFinalRows() : spec);
         return top.table(table.graph, add(group, cut, operator));
     }
 

@@ -38,6 +38,11 @@ interface TableOrigin extends TableScan.Table {
         return null;
     }
 
+    /** Returns true if the table is known to forward each row once, and never to change or delete it. */
+    default boolean hasFinalRows() {
+        return false;
+    }
+
     /** No versions stand behind the table. */
     long NO_VERSIONS = -1;
 
@@ -172,6 +177,11 @@ interface TableOrigin extends TableScan.Table {
             @Override
             public TableView view() {
                 return view;
+            }
+
+            @Override
+            public boolean hasFinalRows() {
+                return windows instanceof WindowCut.Fixed fixed && fixed.isFinal();
             }
 
             @Override

@@ -28,6 +28,9 @@ final class LoadProgress {
     private static final long MIN_PAUSE_MS = 20;
     private static final long MAX_PAUSE_MS = 1_000;
 
+    /** Only the time since its last progress makes the pause for a load longer than this, so that its end is soon noticed. */
+    private static final long ACTIVE_PAUSE_MS = 100;
+
     /** Any producer can invent the names of sources. Forgetting one only causes another read. */
     static final int MAX_SOURCES = 1_024;
 
@@ -125,7 +128,8 @@ final class LoadProgress {
     }
 
     private boolean isDue(Wait wait, long nowMs) {
-        long pauseMs = Math.max(MIN_PAUSE_MS, Math.min(MAX_PAUSE_MS, (nowMs - wait.sinceMs) / 4));
+        long maxMs = Math.max(ACTIVE_PAUSE_MS, Math.min(MAX_PAUSE_MS, (nowMs - wait.progressMs) / 4));
+        long pauseMs = Math.max(MIN_PAUSE_MS, Math.min(maxMs, (nowMs - wait.sinceMs) / 4));
         return Math.abs(nowMs - readMs) >= pauseMs;
     }
 

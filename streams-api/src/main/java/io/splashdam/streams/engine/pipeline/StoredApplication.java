@@ -155,6 +155,20 @@ public record StoredApplication(LogClient logClient, String id) {
         return definitions().keySet().stream().anyMatch(StoredApplication::addsTasks);
     }
 
+    /** Returns true if stores may have a single task only because the application has had a single thread. */
+    public boolean hasTasksOfOneThread() {
+        return definitions().containsKey(StoreDefinitions.LAYOUT + Layout.ONE_THREAD);
+    }
+
+    /** Called when the stores have got the tasks for several threads, as far as that is possible. */
+    public void forgetOneThread() {
+        CompactedTopic.deleteKeys(
+                logClient,
+                id + DEFINITIONS,
+                (StoreDefinitions.LAYOUT + Layout.ONE_THREAD)::equals,
+                System.currentTimeMillis());
+    }
+
     private static boolean addsTasks(String key) {
         return key.startsWith(StoreDefinitions.LAYOUT + Layout.PARTITIONS);
     }

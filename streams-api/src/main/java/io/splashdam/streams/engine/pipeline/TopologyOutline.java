@@ -10,6 +10,8 @@ import io.splashdam.streams.engine.changes.Announcements;
 import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.dsl.Graph;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.plan.Semantics;
+import io.splashdam.streams.engine.plan.TaskLimit;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.InheritedSerde;
 import io.splashdam.streams.engine.settings.AppSettings;
@@ -187,6 +189,14 @@ public final class TopologyOutline {
     /** Returns true if there is a state store or a global store. */
     public boolean hasStores() {
         return !topology.storeNames().isEmpty();
+    }
+
+    /** Returns the number of threads that the tasks of the state are to follow (ADR 227), or 0 if they do not. */
+    public int followedThreads(LogClient logClient) {
+        Semantics semantics = new AppSettings(config).semantics(logClient, null, topology);
+        return TaskLimit.followsThreads(topology, semantics)
+                ? semantics.threads().count()
+                : 0;
     }
 
     /** Returns the directory in which the application has a subdirectory with its id. */

@@ -5,7 +5,6 @@ import io.splashdam.streams.engine.operator.foreignkey.SubscriptionMessage;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
-import io.splashdam.streams.engine.serde.RowSerde;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -27,7 +26,7 @@ public record Conversions(
     /** Returns the name of the serde and the reason, or an empty text. */
     public String of(TopologyNode node) {
         if (node instanceof SinkNode sink && isExchangeOfValues(sink)) {
-            return describe(sink.valueSerde() instanceof RowSerde<?, ?> rows ? rows.values() : sink.valueSerde());
+            return describe(sink.valueSerde());
         }
         if (node instanceof ProcessorNode processor) {
             for (String store : processor.stores()) {

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.plan;
 
 import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.operator.RowPartitioner;
+import io.splashdam.streams.engine.task.IdPartitioner;
 import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -83,6 +84,7 @@ final class Cuts {
                                 node -> node instanceof SourceNode source && source.route() == KeyRoute.Direct.DECLARED)
                 && topics.stream()
                         .map(edge -> (SinkNode) edge.from)
+                        .filter(sink -> !(sink.partitioner() instanceof IdPartitioner))
                         .noneMatch(sink -> sink.partitioner() instanceof RowPartitioner && !ForwardJoins.isOwn(sink))
                 && (!draft.isInherited()
                         || !Planner.order(draft, draft.likelyExchange(), List.of())

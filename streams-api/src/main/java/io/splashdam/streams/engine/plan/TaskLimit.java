@@ -1,8 +1,11 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,15 +13,35 @@ import java.util.stream.Stream;
 
 /**
  * The pass that limits the tasks behind a repartitioning, because their memory and work grow with writers × readers
- * (ADR 143). Numbers that the program, a joined input or an earlier run has determined stay as they are.
+ * (ADR 143). With one thread, the limit for state can be one task (ADR 227). Numbers that the program, a joined input or an earlier run has determined stay as they are.
  */
-final class TaskLimit {
+public final class TaskLimit {
     static final int MAX_TASKS = 32;
 
     /** Up to this number, a stage takes the tasks of an input instead, which saves an exchange for that input. */
     static final int MAX_TASKS_OF_INPUT = 128;
 
     private TaskLimit() {}
+
+    /**
+     * Returns true if an application is to have one task for its state while it has one thread. It must be possible to rescale that
+     * state without a question to the user.
+     */
+    public static boolean followsThreads(ProcessorTopology topology, Semantics semantics) {
+        List<SubTopology> parts = topology.subTopologies();
+        return semantics.threads().isFollowed()
+                && !semantics.threads().hasGroups()
+                && semantics.isByTime()
+                && semantics.waitsForPartitions()
+                && parts.stream().anyMatch(part -> !part.stores().isEmpty())
+                && parts.stream().flatMap(part -> part.stores().stream()).allMatch(StoreSpec::hasOwnChangelog)
+                && parts.stream().flatMap(part -> part.nodes().stream()).noneMatch(TaskLimit::preventsRescale);
+    }
+
+    private static boolean preventsRescale(TopologyNode node) {
+        return Stream.of(OperatorKind.PROCESSOR, OperatorKind.TABLE_TRANSFORMER, OperatorKind.ASYNC, OperatorKind.DELAY)
+                .anyMatch(kind -> kind.is(node));
+    }
 
     static void apply(Draft draft) {
         if (draft.isInherited()) {
@@ -32,10 +55,25 @@ final class TaskLimit {
                 groups.add(new KeyGroup(topology, draft.layout(), List.of(part), List.of()));
             }
         }
+        boolean prefersOneTask =
+                draft.semantics().threads().count() == 1 && followsThreads(draft.declared(), draft.semantics());
+        if (prefersOneTask) {
+            draft.record(Layout.ONE_THREAD, "true");
+        }
         for (KeyGroup group : groups) {
-            boolean isWide = group.parts().stream().anyMatch(part -> tasks.getOrDefault(part.id(), 0) > MAX_TASKS);
-            if (isWide && !isChosenByProgram(group) && fitsEarlierRuns(draft, group)) {
-                draft.edit(graph -> group.topics().forEach(topic -> graph.setPartitions(topic, MAX_TASKS)));
+            int widest = group.parts().stream()
+                    .mapToInt(part -> tasks.getOrDefault(part.id(), 0))
+                    .max()
+                    .orElse(0);
+            boolean hasState =
+                    group.stores().anyMatch(store -> draft.catalog().keys().tasks(store) > 0);
+            boolean mayHaveOneTask = hasState
+                    ? !draft.layout().get(Layout.ONE_THREAD).isEmpty()
+                    : prefersOneTask && group.stores().findAny().isPresent();
+            boolean getsOneTask = mayHaveOneTask && fitsEarlierRuns(draft, group, 1);
+            int limit = getsOneTask ? 1 : MAX_TASKS;
+            if (widest > limit && !isChosenByProgram(group) && fitsEarlierRuns(draft, group, limit)) {
+                draft.edit(graph -> group.topics().forEach(topic -> graph.setPartitions(topic, limit)));
             }
         }
     }
@@ -48,11 +86,15 @@ final class TaskLimit {
                         .anyMatch(each -> each.partitions() > 0 || each.isInserted());
     }
 
-    private static boolean fitsEarlierRuns(Draft draft, KeyGroup group) {
+    private static boolean fitsEarlierRuns(Draft draft, KeyGroup group, int limit) {
         Stream<Integer> ofTopics = group.topics()
                 .map(topic -> ExchangeMode.physical(draft.semantics().applicationId(), topic))
                 .map(draft.catalog().partitionCount()::applyAsInt);
-        return Stream.concat(ofTopics, group.stores().map(draft.catalog().keys()::tasks))
-                .allMatch(count -> count <= 0 || count == MAX_TASKS);
+        return Stream.of(
+                        ofTopics,
+                        group.topics().map(draft.layout()::partitions),
+                        group.stores().map(draft.catalog().keys()::tasks))
+                .flatMap(counts -> counts)
+                .allMatch(count -> count <= 0 || count == limit);
     }
 }

@@ -32,9 +32,10 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
      * @param count {@code num.stream.threads}
      * @param hasGroups true if the log lets instances share their tasks
      * @param allowsWorkers false if an exception handler may write dead letters
+     * @param isFollowed true if the tasks follow the threads; see {@link TaskLimit#followsThreads}
      */
-    public record Setting(int count, boolean hasGroups, boolean allowsWorkers) {
-        public static final Setting ONE = new Setting(1, false, true);
+    public record Setting(int count, boolean hasGroups, boolean allowsWorkers, boolean isFollowed) {
+        public static final Setting ONE = new Setting(1, false, true, false);
     }
 
     /** Returns the number of threads that get work if the instance runs alone. */

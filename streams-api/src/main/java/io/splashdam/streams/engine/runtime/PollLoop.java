@@ -78,8 +78,10 @@ final class PollLoop {
         isPaused |= isPausing.getAsBoolean();
         isAwaitingPlan = (hasRead || isAwaitingPlan)
                 && (!knowsAllPartitions.getAsBoolean() || tasks.isOutdated() || engine.isOutdated());
-        process();
-        commitIfDue(hasRead);
+        boolean hasProgress = process() || hasRead;
+        CommitSchedule.Work work = work();
+        schedule.onWorked(clock.millis(), hasProgress && work.hasQueued());
+        commitIfDue(work, hasRead);
     }
 
     /** A punctuator may start asynchronous calls, so it does not run while a commit waits for them. */
@@ -130,19 +132,21 @@ final class PollLoop {
         return engine.isFilling() && !isPaused && tasks.canCommit() && !engine.hasPendingAsyncCalls();
     }
 
-    private void process() {
+    /** Returns true if records have been processed. */
+    private boolean process() {
         if (mayFill()) {
             engine.fill();
-            return;
+            return false;
         }
         int records = mayProcess() && !isAwaitingPlan ? engine.processTimeSlice() : 0;
         if (records > 0) {
             metrics.processed(records);
         }
+        return records > 0;
     }
 
-    private void commitIfDue(boolean hasRead) {
-        Step step = tasks.canCommit() ? schedule.next(clock.millis(), work(), hasRead) : Step.CONTINUE;
+    private void commitIfDue(CommitSchedule.Work work, boolean hasRead) {
+        Step step = tasks.canCommit() ? schedule.next(clock.millis(), work, hasRead) : Step.CONTINUE;
         awaitCalls(step != Step.CONTINUE && committer.hasBlockingCalls());
         if (step != Step.CONTINUE && !isAwaitingCalls) {
             committer.beginCommit(source::wakeup);

@@ -58,8 +58,7 @@ public final class StreamThread {
     private static final long MAX_ROUND_END_MS = 1_000;
 
     private final Supplier<ThreadTasks> taskFactory;
-    private final long commitIntervalMs;
-    private final long idleCommitIntervalMs;
+    private final CommitSchedule.Intervals commitIntervals;
     private final InstantSource clock;
     private final Listener listener;
     private final AppMetrics appMetrics;
@@ -139,17 +138,11 @@ public final class StreamThread {
         void ended(@Nullable Throwable failure);
     }
 
-    /**
-     * Creates the thread and its engine without starting the thread.
-     *
-     * @param commitIntervalMs the maximum time that records wait for a commit
-     * @param idleCommitIntervalMs the same if all input has been read and no commit is pending
-     */
+    /** Creates the thread and its engine without starting the thread. */
     public StreamThread(
             String name,
             Supplier<ThreadTasks> taskFactory,
-            long commitIntervalMs,
-            long idleCommitIntervalMs,
+            CommitSchedule.Intervals commitIntervals,
             InstantSource clock,
             AppMetrics appMetrics,
             Listener listener) {
@@ -157,12 +150,11 @@ public final class StreamThread {
         this.tasks = taskFactory.get();
         this.engine = tasks.engine();
         this.source = tasks.source();
-        this.commitIntervalMs = commitIntervalMs;
-        this.idleCommitIntervalMs = idleCommitIntervalMs;
+        this.commitIntervals = commitIntervals;
         this.clock = clock;
         this.appMetrics = appMetrics;
         this.cacheLimit = new WorkLimit(
-                engine.committer().flushBudgetMs(commitIntervalMs), FIRST_CACHED_CHANGES, Integer.MAX_VALUE);
+                engine.committer().flushBudgetMs(commitIntervals.busyMs()), FIRST_CACHED_CHANGES, Integer.MAX_VALUE);
         this.listener = listener;
         this.restartPolicy = new RestartPolicy(name);
         this.requests = new ThreadRequests(clock);
@@ -329,7 +321,7 @@ public final class StreamThread {
     }
 
     private void loop() {
-        CommitSchedule schedule = new CommitSchedule(commitIntervalMs, idleCommitIntervalMs, clock.millis());
+        CommitSchedule schedule = new CommitSchedule(commitIntervals, clock.millis());
         requests.onNewEngine();
         PollLoop pollLoop = new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {

@@ -32,8 +32,7 @@ public final class Codecs {
 
     /** Returns a codec for the records of a source or a sink. It must be used by one thread only. */
     public static <T> Codec<T> forTopic(Serde<T> serde, String topic) {
-        Codec<?> codec = of(serde, other -> new TopicCodec<>(other, topic));
-        return (Codec<T>) (serde instanceof RowSerde<?, ?> rows ? rows.keepingSingleRows(codec) : codec);
+        return (Codec<T>) of(serde, other -> new TopicCodec<>(other, topic));
     }
 
     /** Returns a codec for the entries of a store. The serde receives {@code topic}. */

@@ -5,11 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.kstream.Ranked;
 import java.nio.ByteBuffer;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
@@ -32,64 +30,6 @@ public record RowSerde<K, V>(
         @Nullable UnaryOperator<Serde<?>> inWindows) implements Serde<List<Ranked<K, V>>> {
     /** Gives the keys of the rows another subject in a schema registry than the keys of the records. */
     private static final String KEYS_SUFFIX = "-rows";
-
-    /** Holds one row. Unlike other lists, it is known to be immutable. */
-    private static final class Single<K, V> extends AbstractList<Ranked<K, V>> {
-        private final Ranked<K, V> row;
-
-        Single(Ranked<K, V> row) {
-            this.row = row;
-        }
-
-        @Override
-        public Ranked<K, V> get(int index) {
-            Objects.checkIndex(index, 1);
-            return row;
-        }
-
-        @Override
-        public int size() {
-            return 1;
-        }
-    }
-
-    /** Returns a list of one row, which may pass an exchange in memory as an object. */
-    public static <K, V> List<Ranked<K, V>> single(K key, V value) {
-        return new Single<>(new Ranked<>(1, key, value));
-    }
-
-    /** Returns a codec that keeps {@linkplain #single single} rows if their parts can be kept, or else {@code plain}. */
-    Codec<?> keepingSingleRows(Codec<?> plain) {
-        if (keys == null || values == null) {
-            return plain;
-        }
-        Codec<K> ofKeys = Codecs.forStore(keys, "");
-        Codec<V> ofValues = Codecs.forStore(values, "");
-        return ofValues.whyConverted() != null
-                ? plain
-                : new DeclaredCodec<>(
-                        plain,
-                        rows -> rows instanceof Single<?, ?> one
-                                && canKeep(ofKeys, one.row.key())
-                                && canKeep(ofValues, one.row.value()),
-                        null);
-    }
-
-    /** A string with an unpaired surrogate would not come back from its bytes. */
-    private static boolean canKeep(Codec<?> codec, @Nullable Object part) {
-        return part instanceof String text && StandardCodecs.STRING.equals(codec)
-                ? !hasSurrogates(text)
-                : part == null || codec.canKeep(part);
-    }
-
-    private static boolean hasSurrogates(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (Character.isSurrogate(text.charAt(i))) {
-                return true;
-            }
-        }
-        return false;
-    }
 
     /** Returns the serialized key of the first row. */
     public static byte[] firstKey(byte[] rows) {

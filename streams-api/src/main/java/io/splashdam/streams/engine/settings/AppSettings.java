@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.settings;
 
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -41,6 +42,8 @@ import org.slf4j.LoggerFactory;
 
 /** Gives the engine the values of a {@link StreamsConfig} in its own types. Immutable. */
 public final class AppSettings {
+    private static final long BACKLOG_COMMIT_INTERVAL_MS = 1_000;
+
     /** A setting of the consumer, which the engine applies itself. */
     static final String OFFSET_RESET = "auto.offset.reset";
 
@@ -268,11 +271,20 @@ public final class AppSettings {
                 new ThreadPlan.Setting(
                         threads(),
                         logClient.hasGroups(),
-                        threads() > 1 && handlers().failsAlways()));
+                        threads() > 1 && handlers().failsAlways(),
+                        isOn("tasks.follow.threads") && exchange().isEmpty()));
+    }
+
+    /** Returns the times between commits. A backlog lengthens them, unless the user or Kafka Streams has fixed the interval. */
+    public CommitSchedule.Intervals commitIntervals(LogClient logClient) {
+        long busyMs = number("commit.interval.ms");
+        boolean isFixed = given.containsKey("commit.interval.ms") || Profile.isKafkaStreams();
+        long backlogMs = isFixed ? busyMs : Math.min(BACKLOG_COMMIT_INTERVAL_MS, logClient.transactionTimeoutMs() / 4);
+        return new CommitSchedule.Intervals(idleCommitIntervalMs(logClient), busyMs, backlogMs);
     }
 
     /** Returns {@code commit.idle.interval.ms}, or else a given {@code commit.interval.ms}, or else what suits the log. */
-    public long idleCommitIntervalMs(LogClient logClient) {
+    private long idleCommitIntervalMs(LogClient logClient) {
         long busyMs = number("commit.interval.ms");
         boolean followsBusy = given.containsKey("commit.interval.ms") && !given.containsKey("commit.idle.interval.ms");
         long chosenMs = followsBusy ? busyMs : number("commit.idle.interval.ms");

@@ -89,7 +89,8 @@ final class KafkaStreamsSettings extends SettingTable {
                 .means("Selects the names of the metrics. There is only one version.");
         define("commit.interval.ms", Type.LONG, Profile.ACTIVE.commitIntervalMs(), atLeast(0))
                 .means("The time between commits while there is more input. With exactly-once processing, readers"
-                        + " see results only after their commit.");
+                        + " see results only after their commit. Unless it is set, it grows to a second while a thread is behind"
+                        + " its input, except with the jar that replaces Kafka Streams.");
         define(
                         "default.interactive.query.isolation.level",
                         Type.STRING,

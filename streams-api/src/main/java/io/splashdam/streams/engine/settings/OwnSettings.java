@@ -101,6 +101,10 @@ final class OwnSettings extends SettingTable {
                         "Further [host names](../operating/authorization.md#http-endpoints) under which clients may reach the HTTP ports.");
         define("state.server.login.required", Type.BOOLEAN, true)
                 .means("If false, queries over HTTP need no login although the broker has users.");
+        define("tasks.follow.threads", Type.BOOLEAN, false)
+                .means(
+                        "With one thread on a single embedded node, new state behind a repartitioning gets [one task](../operating/scaling.md#threads),"
+                                + " which is faster. It is on in a pipeline, which also rescales that state when it gets more threads.");
 
         define("timestamp.ahead.max.ms", Type.LONG, EngineConfig.DEFAULT_MAX_AHEAD_MS, atLeast(0))
                 .means(

@@ -40,11 +40,13 @@ final class LocalExchange implements SinkTarget {
 
     @Override
     public void append(int partition, Row serialized) {
-        long keptBytes = keptBytes(serialized.value());
-        if (results == null) {
-            partitions[partition].add(serialized, keptBytes);
+        LocalPartition target = partitions[partition];
+        if (results != null) {
+            results.add(target, serialized, keptBytes(serialized.value()));
+        } else if (target.isCalled()) {
+            target.pass(serialized);
         } else {
-            results.add(partitions[partition], serialized, keptBytes);
+            target.add(serialized, keptBytes(serialized.value()));
         }
     }
 

@@ -64,6 +64,26 @@ public final class LocalPartition {
         };
     }
 
+    /** Returns true if the reader processes each record before its writer continues, so that {@link #pass} can be used. */
+    boolean isCalled() {
+        return isDeliveredAtOnce && queue == null;
+    }
+
+    /** Lets the reading task process a record, without a copy. */
+    void pass(Row serialized) {
+        TaskInput input = reader();
+        input.read(serialized, partition);
+        input.process();
+    }
+
+    private TaskInput reader() {
+        TaskInput input = reader;
+        if (input == null) {
+            throw new IllegalStateException("Expected a task that reads " + partition + ", but there is none");
+        }
+        return input;
+    }
+
     void add(Row serialized, long keptBytes) {
         pending.add(serialized, keptBytes);
         Origin origin = serialized.origin();
@@ -124,10 +144,7 @@ public final class LocalPartition {
 
     /** Delivers the first pending record. */
     private void deliverNext() {
-        TaskInput input = reader;
-        if (input == null) {
-            throw new IllegalStateException("Expected a task that reads " + partition + ", but there is none");
-        }
+        TaskInput input = reader();
         int row = delivered++;
         try {
             input.read(pending, row, partition, read[row], readOffsets[row]);

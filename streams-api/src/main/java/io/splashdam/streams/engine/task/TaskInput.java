@@ -218,7 +218,29 @@ public final class TaskInput {
             int end = Math.min(batch.count(), index + READ_AHEAD_RECORDS);
             output.readAhead(new NextKeys(batch, index, end, format.key(), extractor == null));
         }
-        wrap(batch, index, origin.moveTo(partition, read, readOffset));
+        origin.moveTo(partition, read, readOffset);
+        wrap(batch, index);
+        return readWrapped();
+    }
+
+    /** Reads a record as the sink of an exchange has written it. It must not change until it has been processed. */
+    void read(Row sent, TopicPartition partition) {
+        Origin source = sent.origin();
+        origin.moveTo(partition, source == null ? null : source.read(), source == null ? 0 : source.readOffset());
+        begin(sent.timestampMs(), sent.headers());
+        wrap(sent.key(), format.key(), raw.key());
+        wrap(sent.value(), format.value(), raw.value());
+        readWrapped();
+        if (source != null && source.line() != null) {
+            origin.setLine(source.line());
+        }
+    }
+
+    private static void wrap(Field sent, Codec<?> codec, Field into) {
+        into.wrap(sent.bytes(), sent.at(), sent.length(), codec, sent.object());
+    }
+
+    private long readWrapped() {
         failure = null;
         Row row;
         try {
@@ -247,7 +269,8 @@ public final class TaskInput {
      */
     public long extractTimestamp(RecordBatch batch, int index, TopicPartition partition, long offset, long previousMs) {
         partitionTimeMs = previousMs;
-        wrap(batch, index, origin.moveTo(partition, partition, offset));
+        origin.moveTo(partition, partition, offset);
+        wrap(batch, index);
         try {
             Row row = prepare();
             return row == null ? TaskProgress.NONE : row.timestampMs();
@@ -261,15 +284,20 @@ public final class TaskInput {
         }
     }
 
-    private void wrap(RecordBatch batch, int index, Origin ofRecord) {
-        origin.setLine(LineHeader.find(batch.headers(index)));
-        raw.reuse(batch.timestampMs(index), PositionHeader.remove(batch.headers(index)), ofRecord);
+    private void wrap(RecordBatch batch, int index) {
+        begin(batch.timestampMs(index), batch.headers(index));
+        batch.keys().wrap(index, format.key(), raw.key());
+        batch.values().wrap(index, format.value(), raw.value());
+    }
+
+    /** Takes the engine's own headers from a record. They can select its {@link #format}. */
+    private void begin(long timestampMs, List<Header> headers) {
+        origin.setLine(LineHeader.find(headers));
+        raw.reuse(timestampMs, PositionHeader.remove(headers), origin);
         if (sourceHeader != null) {
             carried = sourceHeader.take(raw, origin) ? origin.partition() : null;
             format = formats == null ? format : formats.apply(origin.topic());
         }
-        batch.keys().wrap(index, format.key(), raw.key());
-        batch.values().wrap(index, format.value(), raw.value());
         if (topicId != null) {
             if (areIdsCarried) {
                 origin.setId(RecordIds.find(raw.headers()));

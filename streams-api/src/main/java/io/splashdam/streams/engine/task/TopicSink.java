@@ -55,6 +55,7 @@ final class TopicSink implements Operator {
 
     private final boolean usesHeaders;
     private final boolean keepsObjects;
+    private final boolean keepsKeys;
     private final boolean isHandlingRefusals;
     private final ChangeCodec changes = new ChangeCodec();
     private final ByteSink key = new ByteSink(64);
@@ -109,6 +110,7 @@ final class TopicSink implements Operator {
         this.isHandlingRefusals = target.mayRefuseLater() && policy.handlesRefusals();
         this.usesHeaders = format.usesHeaders();
         this.keepsObjects = format.value().whyConverted() == null;
+        this.keepsKeys = format.key().whyConverted() == null;
         this.bytesWithoutKey = (long) taskPartition * STICKY_BYTES;
     }
 
@@ -305,6 +307,9 @@ final class TopicSink implements Operator {
         SerializationExceptionOrigin side = SerializationExceptionOrigin.KEY;
         try {
             serialize(in.key(), format.key(), key, out.key());
+            if (mayKeep && keepsKeys && !carriesOrigins) {
+                keepKey(in.key().object());
+            }
             side = SerializationExceptionOrigin.VALUE;
             serializeValue(in, mayKeep);
         } catch (Exception e) {
@@ -313,6 +318,14 @@ final class TopicSink implements Operator {
         }
         out.reuse(in.timestampMs(), headers == null ? in.headers() : List.of(headers.toArray()), in.origin());
         return true;
+    }
+
+    /** Passes on the object of a key beside its bytes, so that the reader need not deserialize them. */
+    private void keepKey(@Nullable Object object) {
+        Field written = out.key();
+        if (object != null && !written.isNull() && format.key().canKeep(object)) {
+            written.wrap(written.bytes(), written.at(), written.length(), format.key(), object);
+        }
     }
 
     private void serializeValue(Row in, boolean mayKeep) {

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.values;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -49,44 +51,62 @@ public final class InstantText {
 
     /** Returns null unless the text has the usual form. Throws a {@code DateTimeException} if its day does not exist. */
     public static @Nullable Instant parseUsual(String text) {
-        int end = text.length() - 1;
-        if (hasUsualForm(text, end)) {
-            int month = number(text, 5, 7);
-            int day = number(text, 8, 10);
-            int hour = number(text, 11, 13);
-            int minute = number(text, 14, 16);
-            int second = number(text, 17, POINT);
-            // The formatter accepts 24:00:00 and leap seconds.
-            if (hour < 24 && minute < 60 && second < 60) {
-                int nanos = number(text, POINT + 1, end);
-                for (int at = end; at < POINT + 10; at++) {
-                    nanos *= 10;
-                }
-                long days = LocalDate.of(number(text, 0, 4), month, day).toEpochDay();
-                return Instant.ofEpochSecond(days * 86_400 + hour * 3_600 + minute * 60 + second, nanos);
-            }
-        }
-        return null;
+        byte[] bytes = text.getBytes(ISO_8859_1);
+        return parseUsual(bytes, 0, bytes.length);
     }
 
-    private static boolean hasUsualForm(String text, int end) {
-        if (end < POINT || end == POINT + 1 || end >= FORM.length() || text.charAt(end) != 'Z') {
-            return false;
+    /** Does the same for a range of ASCII bytes. */
+    public static @Nullable Instant parseUsual(byte[] text, int at, int length) {
+        int end = length - 1;
+        if (end < POINT || end == POINT + 1 || end >= FORM.length() || !hasSeparators(text, at, end)) {
+            return null;
         }
-        for (int at = 0; at < end; at++) {
-            char found = text.charAt(at);
-            if (FORM.charAt(at) == '0' ? found < '0' || found > '9' : found != FORM.charAt(at)) {
-                return false;
-            }
+        int century = twoDigits(text, at);
+        int year = twoDigits(text, at + 2);
+        int month = twoDigits(text, at + 5);
+        int day = twoDigits(text, at + 8);
+        int hour = twoDigits(text, at + 11);
+        int minute = twoDigits(text, at + 14);
+        int second = twoDigits(text, at + 17);
+        int nanos = end == POINT ? 0 : nanos(text, at + POINT + 1, at + end);
+        // The formatter accepts 24:00:00 and leap seconds.
+        if ((century | year | month | day | hour | minute | second | nanos) < 0
+                || hour > 23
+                || minute > 59
+                || second > 59) {
+            return null;
         }
-        return true;
+        long days = LocalDate.of(100 * century + year, month, day).toEpochDay();
+        return Instant.ofEpochSecond(days * 86_400 + hour * 3_600 + minute * 60 + second, nanos);
     }
 
-    private static int number(String text, int start, int end) {
-        int number = 0;
-        for (int at = start; at < end; at++) {
-            number = 10 * number + (text.charAt(at) - '0');
+    private static boolean hasSeparators(byte[] text, int at, int end) {
+        return text[at + 4] == '-'
+                && text[at + 7] == '-'
+                && text[at + 10] == 'T'
+                && text[at + 13] == ':'
+                && text[at + 16] == ':'
+                && (end == POINT || text[at + POINT] == '.')
+                && text[at + end] == 'Z';
+    }
+
+    /** Returns -1 for other characters than digits. */
+    private static int twoDigits(byte[] text, int at) {
+        int tens = text[at] - '0';
+        int ones = text[at + 1] - '0';
+        return (tens | ones | (9 - tens) | (9 - ones)) < 0 ? -1 : 10 * tens + ones;
+    }
+
+    /** Reads up to nine digits after the point. Returns -1 for other characters. */
+    private static int nanos(byte[] text, int from, int to) {
+        int nanos = 0;
+        for (int at = from; at < from + 9; at++) {
+            int digit = at < to ? text[at] - '0' : 0;
+            if (digit < 0 || digit > 9) {
+                return -1;
+            }
+            nanos = 10 * nanos + digit;
         }
-        return number;
+        return nanos;
     }
 }

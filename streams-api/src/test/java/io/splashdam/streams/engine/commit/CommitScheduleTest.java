@@ -2,9 +2,12 @@ package io.splashdam.streams.engine.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.streams.engine.commit.CommitSchedule.Intervals;
 import io.splashdam.streams.engine.commit.CommitSchedule.Pressure;
 import io.splashdam.streams.engine.commit.CommitSchedule.Step;
 import io.splashdam.streams.engine.commit.CommitSchedule.Work;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CommitScheduleTest {
@@ -14,7 +17,7 @@ class CommitScheduleTest {
     private static final Work CALLING = new Work(true, false, true, false, Pressure.NONE);
     private static final Work QUEUED = new Work(true, false, false, true, Pressure.NONE);
 
-    private final CommitSchedule times = new CommitSchedule(100, 5, 1_000);
+    private final CommitSchedule times = new CommitSchedule(new Intervals(5, 100, 100), 1_000);
 
     @Test
     void commitIsDueAfterTheIntervalWhileThereIsInput() {
@@ -38,7 +41,7 @@ class CommitScheduleTest {
 
     @Test
     void withoutAnIdleIntervalOnlyAPendingCommitOrMoreInputDelaysACommit() {
-        CommitSchedule atOnce = new CommitSchedule(100, 0, 1_000);
+        CommitSchedule atOnce = new CommitSchedule(new Intervals(0, 100, 100), 1_000);
 
         assertThat(atOnce.next(1_000, DONE, false)).isEqualTo(Step.BEGIN_COMMIT);
         assertThat(atOnce.next(1_000, DONE, true)).isEqualTo(Step.CONTINUE);
@@ -86,6 +89,22 @@ class CommitScheduleTest {
 
     @Test
     void idleIntervalIsNeverLongerThanTheCommitInterval() {
-        assertThat(new CommitSchedule(3, 5, 0).next(3, DONE, false)).isEqualTo(Step.BEGIN_COMMIT);
+        assertThat(new CommitSchedule(new Intervals(5, 3, 3), 0).next(3, DONE, false))
+                .isEqualTo(Step.BEGIN_COMMIT);
+    }
+
+    @Test
+    void theIntervalGrowsWhileTheThreadIsBehindAndShrinksAtOnce() {
+        var schedule = new CommitSchedule(new Intervals(5, 100, 1_000), 0);
+        var queued = new CommitSchedule.Work(true, false, false, true, CommitSchedule.Pressure.NONE);
+        List<Long> commitsMs = new ArrayList<>();
+        for (long nowMs = 0; nowMs <= 4_100; nowMs += 10) {
+            schedule.onWorked(nowMs, nowMs != 4_000);
+            if (schedule.next(nowMs, queued, true) != Step.CONTINUE) {
+                schedule.onCommit(nowMs);
+                commitsMs.add(nowMs);
+            }
+        }
+        assertThat(commitsMs).containsExactly(100L, 200L, 400L, 800L, 1_600L, 2_600L, 3_600L, 4_000L, 4_100L);
     }
 }

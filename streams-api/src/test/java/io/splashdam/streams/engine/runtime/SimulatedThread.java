@@ -119,8 +119,9 @@ public final class SimulatedThread {
         this.registry = registry(engine);
         SimulatedInput.ignoreRealTime(registry.timeSlice(), registry.dispatcher(), ports.clock(), ports.whileBlocked());
         long intervalMs = application.commitIntervalMs();
-        CommitSchedule schedule =
-                new CommitSchedule(intervalMs, intervalMs / 4, ports.clock().millis());
+        CommitSchedule schedule = new CommitSchedule(
+                new CommitSchedule.Intervals(intervalMs / 4, intervalMs, 4 * intervalMs),
+                ports.clock().millis());
         this.pollLoop = new PollLoop(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE, () -> true);
         engine.punctuate(ports.clock().millis());
     }

@@ -58,8 +58,16 @@ public final class Ranking {
     private int checksumOfTop;
     private @Nullable Entry last;
 
-    /** Specifies a ranking of the {@code limit} greatest values, whose rows are kept in {@code store}. */
-    public record Spec(String store, RowSerde<?, ?> rows, int limit, Comparator<Object> order) {}
+    /**
+     * Specifies a ranking of the {@code limit} greatest values, whose rows are kept in {@code store}.
+     *
+     * @param hasFinalRows true if no row changes or is deleted. A row that misses the top can then never reach it, and is not kept
+     */
+    public record Spec(String store, RowSerde<?, ?> rows, int limit, Comparator<Object> order, boolean hasFinalRows) {
+        public Spec ofFinalRows() {
+            return new Spec(store, rows, limit, order, true);
+        }
+    }
 
     /** Finds the slot of a key in the store. A ranking of windows adds its window to the key. */
     public interface Slots {
@@ -101,6 +109,9 @@ public final class Ranking {
         // A comparator that fails with the new row does so here, before anything is written.
         boolean isInTop = !isDeletion && compare(entry, requireNonNullElse(last, entry)) <= 0;
         boolean wasInTop = old != null && (last == null || compare(old, last) <= 0);
+        if (spec.hasFinalRows && old == null && !isInTop) {
+            return isReordered;
+        }
         if (isDeletion) {
             place(at(--size), index);
             store.delete(slot(ROW, bytes(size)));

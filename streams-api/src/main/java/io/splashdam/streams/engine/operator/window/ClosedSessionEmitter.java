@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.state.StoreType;
 import io.splashdam.state.store.RawSessionStore;
+import io.splashdam.state.store.RawSessionStore.Session;
 import io.splashdam.state.store.SessionCursor;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -17,17 +17,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread.
  */
 final class ClosedSessionEmitter extends ClosedEmitter {
-    private static final Comparator<ClosedSession> IN_MEMORY = Comparator.comparingLong(ClosedSession::endMs)
-            .thenComparing(ClosedSession::key, Arrays::compareUnsigned)
-            .thenComparingLong(ClosedSession::startMs);
-    private static final Comparator<ClosedSession> PERSISTENT = Comparator.comparingLong(ClosedSession::endMs)
-            .thenComparingLong(ClosedSession::startMs)
-            .thenComparing(ClosedSession::key, Arrays::compareUnsigned);
+    private static final Comparator<Session> IN_MEMORY = Comparator.comparingLong(Session::endMs)
+            .thenComparing(Session::key, Arrays::compareUnsigned)
+            .thenComparingLong(Session::startMs);
+    private static final Comparator<Session> PERSISTENT = Comparator.comparingLong(Session::endMs)
+            .thenComparingLong(Session::startMs)
+            .thenComparing(Session::key, Arrays::compareUnsigned);
 
     private final RawSessionStore store;
     private final WindowedTable table;
-
-    private record ClosedSession(byte[] key, long startMs, long endMs, byte[] stored, byte[] value) {}
 
     ClosedSessionEmitter(RawSessionStore store, WindowedTable table) {
         super(table.emittedTime(store::storedTimeMs, store::storedTimeMs));
@@ -53,19 +51,11 @@ final class ClosedSessionEmitter extends ClosedEmitter {
         if (closedBeforeMs <= emittedUpToMs || closedBeforeMs - 1 < fromMs) {
             return null;
         }
-        List<ClosedSession> closed = new ArrayList<>();
-        try (SessionCursor cursor = store.findClosing(fromMs, closedBeforeMs - 1)) {
-            while (cursor.next()) {
-                if (cursor.endMs() < closedBeforeMs) {
-                    closed.add(new ClosedSession(
-                            cursor.key(), cursor.startMs(), cursor.endMs(), cursor.storedKey(), cursor.value()));
-                }
-            }
-        }
+        List<Session> closed = store.findClosing(fromMs, closedBeforeMs - 1);
         closed.sort(table.store().spec().type() == StoreType.BuiltIn.IN_MEMORY ? IN_MEMORY : PERSISTENT);
         return (origin, headers) -> {
-            for (ClosedSession session : closed) {
-                table.emitFinal(session.stored(), session.value(), session.endMs(), origin, headers);
+            for (Session session : closed) {
+                table.emitFinal(session.storedKey(), session.value(), session.endMs(), origin, headers);
             }
             return !closed.isEmpty();
         };

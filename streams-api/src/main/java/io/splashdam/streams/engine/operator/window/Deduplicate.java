@@ -2,8 +2,6 @@ package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.index.SlotList;
-import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -11,41 +9,46 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.EventClock;
-import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Drops a record if its key has been forwarded with a timestamp that is at most a period away (ADR 149). The store has
- * these timestamps under the time of their arrival, so late records are remembered too. Owned by the task's thread.
+ * Drops a record if its id has been forwarded with a timestamp that is at most a period away (ADR 226). The id is the key of the
+ * record, or the digest in its {@link IdHeader}. Owned by the task's thread.
  */
 public final class Deduplicate implements Operator {
     private final OperatorContext context;
     private final Output output;
     private final EventClock clock;
-    private final RawWindowStore forwarded;
+    private final ForwardedIds forwarded;
     private final Codec<?> keys;
     private final long periodMs;
+    private final boolean hasIdHeaders;
     private final ByteSink buffer = new ByteSink(64);
-    private final SlotList found = new SlotList();
     private long watermarkMs = -1;
 
-    public Deduplicate(OperatorContext context, String store, long periodMs) {
+    public Deduplicate(OperatorContext context, String store, long periodMs, boolean hasIdHeaders) {
         this.context = context;
         this.output = context.output();
         this.clock = context.clock();
-        this.forwarded = new RawWindowStore(context.store(store));
+        this.forwarded = new ForwardedIds(context.store(store), periodMs);
         this.keys = context.storeKeyCodec(store);
         this.periodMs = periodMs;
-        // The entries expire by the time of this operator only.
-        forwarded.useWatermarks();
-        forwarded.keepIndex(periodMs);
-        forwarded.filterKeys();
+        this.hasIdHeaders = hasIdHeaders;
     }
 
     @Override
     public void process(Row in) {
-        if (in.key().isNull()) {
+        if (hasIdHeaders) {
+            process(IdHeader.remove(in), IdHeader.digestOf(in));
+        } else {
+            process(in, in.key().isNull() ? null : in.key().toArray(keys, buffer));
+        }
+    }
+
+    private void process(Row in, byte @Nullable [] id) {
+        if (id == null) {
             output.forward(in);
-        } else if (isFirst(in.key().toArray(keys, buffer), in.timestampMs())) {
+        } else if (isFirst(id, in.timestampMs())) {
             reportIfForgotten(in);
             output.forward(in);
         } else {
@@ -65,31 +68,10 @@ public final class Deduplicate implements Operator {
         }
     }
 
-    private boolean isFirst(byte[] key, long timestampMs) {
+    private boolean isFirst(byte[] id, long timestampMs) {
         forwarded.advance(Math.min(watermarkMs, timestampMs));
         forwarded.advance(clock.after(forwarded.streamTimeMs(), timestampMs));
-        if (wasForwarded(key, timestampMs)) {
-            return false;
-        }
-        byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(timestampMs).array();
-        forwarded.put(key, Math.max(forwarded.streamTimeMs(), timestampMs), value);
-        return true;
-    }
-
-    private boolean wasForwarded(byte[] key, long timestampMs) {
-        found.clear();
-        // While time is held, the store has many later segments. Only a late record is stored after its timestamp.
-        long periodEndMs = timestampMs + Math.min(periodMs, Long.MAX_VALUE - timestampMs);
-        forwarded.find(
-                key, 0, key.length, timestampMs - periodMs, Math.max(forwarded.streamTimeMs(), periodEndMs), found);
-        forwarded.entries().load();
-        for (int i = 0; i < found.count(); i++) {
-            byte[] earlier = forwarded.entries().copyOfValue(found.slot(i));
-            if (earlier != null && Math.abs(ByteBuffer.wrap(earlier).getLong() - timestampMs) <= periodMs) {
-                return true;
-            }
-        }
-        return false;
+        return forwarded.add(id, timestampMs);
     }
 
     @Override
@@ -100,6 +82,6 @@ public final class Deduplicate implements Operator {
 
     @Override
     public void flush() {
-        forwarded.storeStreamTime();
+        forwarded.flush();
     }
 }

@@ -1,0 +1,177 @@
+package io.splashdam.streams.engine.operator.window;
+
+import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.RawWindowStore;
+import io.splashdam.state.store.WindowCursor;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers with which timestamps a {@link Deduplicate} has forwarded each id (ADR 226). An id has one entry for each period in
+ * which it has arrived, so at most three point lookups find its earlier copies.
+ *
+ * <pre>
+ *   id, last millisecond of the period   ─►   latest arrival:8  timestamp:8 …
+ *   the mark of the store                ─►   stream time:8  length of a period:8  end of the entries of another period:8
+ * </pre>
+ *
+ * <p>A record arrives at the stream time, or at its timestamp if that is later. Late records are therefore remembered too.
+ * Owned by the task's thread.
+ */
+final class ForwardedIds {
+    /** Dropping the expired ids passes all entries on the heap, so it waits for this many new ones. */
+    private static final int MIN_ADDED_PER_DROP = 1_024;
+
+    private final RawWindowStore windows;
+    private final RawStore entries;
+    private final long periodMs;
+    private final long windowMs;
+
+    /** Entries up to this time may have been written with another period. Negative if there are none. */
+    private long otherPeriodUntilMs;
+
+    private boolean hasComparedPeriods;
+    private boolean isMarkOutdated;
+    private long addedSinceDrop;
+    private long nextDropMs;
+
+    ForwardedIds(RawStore store, long periodMs) {
+        this.windows = new RawWindowStore(store);
+        this.entries = store;
+        this.periodMs = periodMs;
+        this.windowMs = Math.max(1, periodMs);
+        // The entries expire by the time of their operator only.
+        windows.useWatermarks();
+    }
+
+    long streamTimeMs() {
+        return windows.streamTimeMs();
+    }
+
+    void advance(long timeMs) {
+        windows.advance(timeMs);
+        if (addedSinceDrop >= MIN_ADDED_PER_DROP && streamTimeMs() > nextDropMs) {
+            windows.dropExpired();
+            addedSinceDrop = 0;
+            nextDropMs = endOfWindow(streamTimeMs());
+        }
+    }
+
+    void flush() {
+        windows.storeStreamTime();
+        // The mark is written again and again, because the changelog deletes old records.
+        if (isMarkOutdated) {
+            storeMark();
+        }
+    }
+
+    /** Adds an id, unless it has been forwarded with a timestamp that is at most a period away. Returns true if it was added. */
+    boolean add(byte[] id, long timestampMs) {
+        if (!hasComparedPeriods) {
+            comparePeriods();
+        }
+        long arrivalMs = Math.max(streamTimeMs(), timestampMs);
+        long ownEndMs = endOfWindow(arrivalMs);
+        if (isInOtherWindow(id, timestampMs, ownEndMs)) {
+            return false;
+        }
+        int slot = windows.slot(id, 0, id.length, ownEndMs);
+        entries.load();
+        byte[] own = entries.copyOfValue(slot);
+        if (hasCopy(own, timestampMs)) {
+            return false;
+        }
+        byte[] value = withTimestamp(own, arrivalMs, timestampMs);
+        entries.put(slot, value, 0, value.length);
+        addedSinceDrop++;
+        isMarkOutdated = true;
+        return true;
+    }
+
+    private void comparePeriods() {
+        byte[] mark = windows.mark();
+        hasComparedPeriods = true;
+        if (mark != null && ByteBuffer.wrap(mark).getLong(Long.BYTES) == windowMs) {
+            otherPeriodUntilMs = ByteBuffer.wrap(mark).getLong(2 * Long.BYTES);
+        } else {
+            otherPeriodUntilMs = windows.endOfLastSegmentMs();
+            storeMark();
+        }
+    }
+
+    private void storeMark() {
+        isMarkOutdated = false;
+        windows.setMark(ByteBuffer.allocate(3 * Long.BYTES)
+                .putLong(Math.max(0, streamTimeMs()))
+                .putLong(windowMs)
+                .putLong(otherPeriodUntilMs)
+                .array());
+    }
+
+    private boolean isInOtherWindow(byte[] id, long timestampMs, long ownEndMs) {
+        long firstMs = Math.max(0, Math.max(timestampMs - periodMs, firstRememberedMs()));
+        if (firstMs <= otherPeriodUntilMs) {
+            return isInAnyWindow(id, timestampMs, firstMs);
+        }
+        // While time is held, records arrive out of order, and later windows have entries too.
+        long lastMs =
+                Math.min(windows.endOfLastSegmentMs(), Math.max(streamTimeMs(), saturatedSum(timestampMs, periodMs)));
+        long endMs = firstMs - 1;
+        while (endMs < lastMs) {
+            endMs = endOfWindow(endMs + 1);
+            if (endMs != ownEndMs && hasCopy(windows.fetch(id, endMs), timestampMs)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isInAnyWindow(byte[] id, long timestampMs, long firstMs) {
+        try (WindowCursor cursor = windows.fetch(id, firstMs, Long.MAX_VALUE)) {
+            while (cursor.next()) {
+                if (hasCopy(cursor.value(), timestampMs)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean hasCopy(byte @Nullable [] value, long timestampMs) {
+        if (value == null) {
+            return false;
+        }
+        ByteBuffer times = ByteBuffer.wrap(value);
+        if (times.getLong() < firstRememberedMs()) {
+            return false;
+        }
+        while (times.hasRemaining()) {
+            if (Math.abs(times.getLong() - timestampMs) <= periodMs) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private long firstRememberedMs() {
+        return streamTimeMs() - 2 * periodMs;
+    }
+
+    private static byte[] withTimestamp(byte @Nullable [] value, long arrivalMs, long timestampMs) {
+        byte[] longer = value == null ? new byte[2 * Long.BYTES] : Arrays.copyOf(value, value.length + Long.BYTES);
+        ByteBuffer times = ByteBuffer.wrap(longer);
+        times.putLong(0, Math.max(times.getLong(0), arrivalMs));
+        times.putLong(longer.length - Long.BYTES, timestampMs);
+        return longer;
+    }
+
+    /** The end names a window, because a window store deletes an entry by the time in its key. */
+    private long endOfWindow(long timeMs) {
+        return saturatedSum(timeMs, windowMs - 1 - timeMs % windowMs);
+    }
+
+    private static long saturatedSum(long timeMs, long durationMs) {
+        return timeMs + Math.min(durationMs, Long.MAX_VALUE - timeMs);
+    }
+}

@@ -1,0 +1,68 @@
+package io.splashdam.streams.engine.operator.window;
+
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.operator.StatelessOperator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the digest of a record's id as its last header, with which the record reaches the {@link Deduplicate} that owns this id.
+ * The record keeps its key and its value. Owned by the task's thread.
+ */
+public final class IdHeader implements StatelessOperator {
+    private static final String KEY = "_sdi";
+
+    private final Output output;
+    private final BiFunction<@Nullable Object, @Nullable Object, byte @Nullable []> digests;
+
+    /** @param digests returns the digest for a key and a value, or null if they have no id */
+    public IdHeader(
+            OperatorContext context, BiFunction<@Nullable Object, @Nullable Object, byte @Nullable []> digests) {
+        this.output = context.output();
+        this.digests = digests;
+    }
+
+    @Override
+    public void process(Row in) {
+        Header added =
+                new RecordHeader(KEY, digests.apply(in.key().get(), in.value().get()));
+        if (in.headers().isEmpty()) {
+            output.forward(in.withHeaders(List.of(added)));
+        } else {
+            List<Header> all = new ArrayList<>(in.headers());
+            all.add(added);
+            output.forward(in.withHeaders(all));
+        }
+    }
+
+    /** Returns the digest of a record, or null if it has no id. */
+    public static byte @Nullable [] digestOf(Row row) {
+        return row.headers().get(indexIn(row.headers())).value();
+    }
+
+    /** Returns a record without the header. */
+    static Row remove(Row row) {
+        if (row.headers().size() == 1) {
+            return row.withHeaders(List.of());
+        }
+        List<Header> others = new ArrayList<>(row.headers());
+        others.remove(indexIn(others));
+        return row.withHeaders(others);
+    }
+
+    /** Serdes and interceptors may have added headers behind it. */
+    private static int indexIn(List<Header> headers) {
+        for (int i = headers.size() - 1; i >= 0; i--) {
+            if (KEY.equals(headers.get(i).key())) {
+                return i;
+            }
+        }
+        throw new IllegalStateException("Expected the header " + KEY + " with the id of a record, but it has none");
+    }
+}

@@ -1,0 +1,233 @@
+package io.splashdam.streams.engine.values;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.state.ByteSink;
+import java.lang.reflect.Field;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.temporal.Temporal;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reduces an id of {@code deduplicate} to 128 bits: the first half of the SHA-256 of its classes and fields (ADR 226). Objects of
+ * different classes, such as {@code Deposit(a, 5)} and {@code Withdrawal(a, 5)}, are different ids.
+ *
+ * <p>Stores contain digests, so the hashed bytes must not change. Owned by one thread.
+ */
+public final class IdDigest {
+    public static final int BYTES = 16;
+
+    // Each value begins with one of these bytes.
+    private static final int NULL = 0;
+    private static final int TEXT = 1;
+    private static final int INTEGER = 2;
+    private static final int INSTANT = 3;
+    private static final int CONSTANT = 4;
+    private static final int SEQUENCE = 5;
+    private static final int OBJECT = 6;
+    private static final int JSON = 7;
+
+    private final Function<Class<?>, String> names;
+    private final Function<Object, byte[]> json;
+    private final MessageDigest sha256 = newSha256();
+    private final ByteSink bytes = new ByteSink(64);
+    private final Map<Class<?>, Shape> shapes = new HashMap<>();
+
+    /** The objects whose fields are being written. Jackson's annotations allow cycles. */
+    private final Set<Object> owners = Collections.newSetFromMap(new IdentityHashMap<>(4));
+
+    /** @param fields null if the state of the class is hidden */
+    private record Shape(long nameHash, @Nullable List<Field> fields) {}
+
+    /**
+     * Creates an instance.
+     *
+     * @param names returns the name of a class in stored data
+     * @param json writes the values that have no readable fields, such as decimals
+     */
+    public IdDigest(Function<Class<?>, String> names, Function<Object, byte[]> json) {
+        this.names = names;
+        this.json = json;
+    }
+
+    private static MessageDigest newSha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Expected every JDK to have SHA-256, but this one does not", e);
+        }
+    }
+
+    /** Returns a new array of {@link #BYTES} bytes. */
+    public byte[] of(Object id) {
+        bytes.clear();
+        write(id, bytes);
+        sha256.update(bytes.array(), 0, bytes.size());
+        return Arrays.copyOf(sha256.digest(), BYTES);
+    }
+
+    private void write(@Nullable Object value, ByteSink into) {
+        if (value == null) {
+            into.writeByte(NULL);
+        } else if (value instanceof String text) {
+            writeText(text, into);
+        } else if (value instanceof Integer number) {
+            writeInteger(number, into);
+        } else if (value instanceof Long number) {
+            writeInteger(number, into);
+        } else if (value instanceof Instant instant) {
+            into.writeByte(INSTANT);
+            into.writeVarlong(instant.getEpochSecond());
+            into.writeUnsignedVarint(instant.getNano());
+        } else if (value instanceof Record) {
+            writeObject(value, into);
+        } else {
+            writeOther(value, into);
+        }
+    }
+
+    private void writeOther(Object value, ByteSink into) {
+        if (value instanceof Enum<?> constant) {
+            into.writeByte(CONSTANT);
+            into.writeLong(shapeOf(constant.getDeclaringClass()).nameHash);
+            writeText(constant.name(), into);
+        } else if (isText(value)) {
+            writeText(value.toString(), into);
+        } else if (isSmallInteger(value)) {
+            writeInteger(((Number) value).longValue(), into);
+        } else if (value instanceof JsonNode) {
+            writeJson(value, into);
+        } else if (value instanceof Map<?, ?> map) {
+            writeSorted(map.entrySet(), into);
+        } else if (value instanceof Set<?> set) {
+            writeSorted(set, into);
+        } else if (value instanceof Collection<?> elements) {
+            writeSequence(elements, into);
+        } else if (value instanceof Object[] array) {
+            writeSequence(Arrays.asList(array), into);
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            writeSequence(Arrays.asList(entry.getKey(), entry.getValue()), into);
+        } else if (value instanceof Optional<?> optional) {
+            write(optional.orElse(null), into);
+        } else {
+            writeOnce(value, into);
+        }
+    }
+
+    /** Avro has its own class for strings. */
+    private static boolean isText(Object value) {
+        return value instanceof CharSequence
+                || value instanceof Character
+                || value instanceof UUID
+                || value instanceof Temporal;
+    }
+
+    private static boolean isSmallInteger(Object value) {
+        return value instanceof Short
+                || value instanceof Byte
+                || (value instanceof BigInteger number && number.bitLength() < Long.SIZE);
+    }
+
+    private static void writeText(String text, ByteSink into) {
+        into.writeByte(TEXT);
+        into.writeUnsignedVarint(text.length());
+        into.writeUtf8(text);
+    }
+
+    private static void writeInteger(long number, ByteSink into) {
+        into.writeByte(INTEGER);
+        into.writeVarlong(number);
+    }
+
+    private void writeSequence(Collection<?> elements, ByteSink into) {
+        into.writeByte(SEQUENCE);
+        into.writeUnsignedVarint(elements.size());
+        elements.forEach(element -> write(element, into));
+    }
+
+    private void writeSorted(Set<?> elements, ByteSink into) {
+        into.writeByte(SEQUENCE);
+        into.writeUnsignedVarint(elements.size());
+        elements.stream()
+                .map(this::bytesOf)
+                .sorted(Arrays::compareUnsigned)
+                .forEach(element -> into.write(element, 0, element.length));
+    }
+
+    private byte[] bytesOf(@Nullable Object element) {
+        ByteSink own = new ByteSink(32);
+        write(element, own);
+        return Arrays.copyOf(own.array(), own.size());
+    }
+
+    /** Writes a reference to an object that is being written as null. */
+    private void writeOnce(Object value, ByteSink into) {
+        if (!owners.add(value)) {
+            into.writeByte(NULL);
+            return;
+        }
+        try {
+            writeObject(value, into);
+        } finally {
+            owners.remove(value);
+        }
+    }
+
+    private void writeObject(Object value, ByteSink into) {
+        Shape shape = shapeOf(value.getClass());
+        List<Field> fields = shape.fields;
+        if (fields == null) {
+            writeJson(value, into);
+            return;
+        }
+        into.writeByte(OBJECT);
+        into.writeLong(shape.nameHash);
+        for (int i = 0; i < fields.size(); i++) {
+            write(ClassFields.read(fields.get(i), value), into);
+        }
+    }
+
+    private void writeJson(Object value, ByteSink into) {
+        byte[] text = json.apply(value);
+        into.writeByte(JSON);
+        into.writeUnsignedVarint(text.length);
+        into.write(text, 0, text.length);
+    }
+
+    private Shape shapeOf(Class<?> type) {
+        Shape known = shapes.get(type);
+        return known != null ? known : shapes.computeIfAbsent(type, this::newShape);
+    }
+
+    private Shape newShape(Class<?> type) {
+        long nameHash = ByteBuffer.wrap(sha256.digest(names.apply(type).getBytes(UTF_8)))
+                .getLong();
+        List<Field> fields = ClassFields.of(type);
+        // The equals of a record also compares the components that Jackson ignores.
+        if (fields == null || type.isRecord()) {
+            return new Shape(nameHash, fields);
+        }
+        return new Shape(
+                nameHash,
+                fields.stream()
+                        .filter(field -> !field.isAnnotationPresent(JsonIgnore.class))
+                        .toList());
+    }
+}
