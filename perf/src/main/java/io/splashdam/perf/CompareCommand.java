@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
             "foreignkey, count-latency, variation (15 workloads), nexmark-q0 to nexmark-q11, and flink.",
             "'streams' includes none of the last three, and 'all' does not include flink. perf/README.md describes them.",
             "'pipeline' runs the first pipeline and the demo beside Flink, and cannot be combined with other workloads.",
-            "Its parts are pipeline-revenue and pipeline-delays, each also with -heap or -rocksdb for Flink's state.",
+            "Its parts are pipeline-sums, pipeline-revenue and pipeline-delays, each also with -heap or -rocksdb for Flink's state.",
             "The exit code is 1 if a workload has failed. The results of all others are still reported."
         })
 final class CompareCommand implements Callable<Integer> {

@@ -53,7 +53,7 @@ class CompareSoakIT {
         Report report = compare("--workloads", "pipeline", "--rows", "50000");
 
         assertThat(report.other().name()).matches("Flink \\d.*");
-        assertThat(report.results()).hasSize(4).allSatisfy(result -> {
+        assertThat(report.results()).hasSize(6).allSatisfy(result -> {
             assertThat(result.splashdam().settings()).startsWith("50,000 rows");
             assertThat(result.figure(Metric.TIME)).isPresent();
         });

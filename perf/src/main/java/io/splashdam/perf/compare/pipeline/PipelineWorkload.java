@@ -10,7 +10,8 @@ record PipelineWorkload(PipelineJob job, FlinkState state) {
     static final String PREFIX = "pipeline";
 
     /** All workloads, in the order in which they run. */
-    static final List<PipelineWorkload> ALL = Stream.of(new RevenueJob(), new DelaysJob())
+    static final List<PipelineWorkload> ALL = Stream.of(
+                    RevenueJob.WITHOUT_WINDOWS, RevenueJob.WITH_WINDOWS, new DelaysJob())
             .flatMap(job -> Stream.of(FlinkState.values()).map(state -> new PipelineWorkload(job, state)))
             .toList();
 

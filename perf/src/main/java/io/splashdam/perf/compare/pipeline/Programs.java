@@ -27,17 +27,22 @@ record Programs(String splashdamClassPath, String flinkClassPath) {
                 .filter(jar -> String.valueOf(jar.getFileName()).startsWith("sqlite-jdbc"))
                 .forEach(flinkJars::add);
         return new Programs(
-                compile(RevenueJob.SOURCE, ourJars, bench.workspace()),
-                compile(FLINK_MAIN + ".java", flinkJars, bench.workspace()));
+                compile(
+                        List.of(RevenueJob.WITHOUT_WINDOWS.source(), RevenueJob.WITH_WINDOWS.source()),
+                        ourJars,
+                        bench.workspace()),
+                compile(List.of(FLINK_MAIN + ".java"), flinkJars, bench.workspace()));
     }
 
-    /** Returns the class path of the program. */
-    private static String compile(String fileName, List<Path> jars, Workspace workspace) throws IOException {
+    /** Returns the class path of the programs. */
+    private static String compile(List<String> fileNames, List<Path> jars, Workspace workspace) throws IOException {
         Path classes = workspace.newDirectory("classes");
         String classPath = Stream.concat(Stream.of(classes), jars.stream())
                 .map(entry -> entry.toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));
-        SourceResource.compile(Programs.class, fileName, classPath, classes);
+        for (String fileName : fileNames) {
+            SourceResource.compile(Programs.class, fileName, classPath, classes);
+        }
         return classPath;
     }
 

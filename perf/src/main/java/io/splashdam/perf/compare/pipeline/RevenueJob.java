@@ -18,29 +18,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Provides orders for the first pipeline, which sums them up by city and day in SQLite. The orders are up to ten minutes out of order. */
-final class RevenueJob implements PipelineJob {
-    /** Is the program in {@code docs/start/first-pipeline.md}, with windows for its days. */
-    static final String SOURCE = "Revenue.java.txt";
+/**
+ * Provides orders for a program that sums them up by city and day in SQLite. The orders are up to ten minutes out of order.
+ *
+ * @param mainClass the class of the program, which is a resource
+ */
+record RevenueJob(String name, String title, String mainClass) implements PipelineJob {
+    /** The program in the README. */
+    static final RevenueJob WITHOUT_WINDOWS = new RevenueJob("sums", "First pipeline", "Sums");
+
+    /** The same program with a window for each day. */
+    static final RevenueJob WITH_WINDOWS = new RevenueJob("revenue", "Form with windows", "Revenue");
 
     private static final ZoneId ZONE = ZoneId.of("Europe/Oslo");
     private static final int MAX_SHOPS = 10_000;
     private static final int CITIES = 200;
     private static final int MAX_DISORDER_S = 600;
 
-    @Override
-    public String name() {
-        return "revenue";
-    }
-
-    @Override
-    public String title() {
-        return "First pipeline";
+    String source() {
+        return mainClass + ".java.txt";
     }
 
     @Override
     public List<String> splashdamProgram() {
-        return List.of("Revenue");
+        return List.of(mainClass);
     }
 
     @Override

@@ -12,6 +12,8 @@ import java.util.Locale;
 public final class HtmlReport {
     /** The figures at the top of the page. They are the same whichever side wins. */
     private static final List<Headline> HEADLINES = List.of(
+            new Headline("pipeline-sums-heap", Metric.TIME),
+            new Headline("pipeline-sums-rocksdb", Metric.TIME),
             new Headline("pipeline-revenue-heap", Metric.TIME),
             new Headline("pipeline-revenue-rocksdb", Metric.TIME),
             new Headline("pipeline-delays-heap", Metric.TIME),

@@ -7,7 +7,7 @@ final class PipelineNotes {
     static final String DIFFERENCES = "The results are equal, but the work is not. Splashdam keeps the input and all"
             + " records between its topologies in a durable log, and a later run continues from there. Flink runs one job"
             + " without a log, and deletes its checkpoints at the end. Its lookup table is a map that is loaded once, it"
-            + " writes only final results, and it relies on input that is nearly sorted by time.";
+            + " has only final results of windows, and it relies on input that is nearly sorted by time.";
 
     static final List<String> METHOD = List.of(
             "Splashdam runs the first pipeline of its documentation and its demo unchanged, with an embedded broker."

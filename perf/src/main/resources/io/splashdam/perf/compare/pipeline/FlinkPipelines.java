@@ -31,7 +31,7 @@ import org.apache.flink.util.Collector;
 
 /**
  * Calculates the results of the first pipeline or of the demo with Flink, in the working directory. The arguments are
- * {@code revenue} or {@code delays}, and the state backend. The file is compiled on demand, so that the build does not download Flink.
+ * {@code sums}, {@code revenue} or {@code delays}, and the state backend. The file is compiled on demand, so that the build does not download Flink.
  *
  * <p>Flink has no calendar windows. The timestamps are therefore local times, whose days all have 24 hours.
  */
@@ -60,12 +60,23 @@ public final class FlinkPipelines {
                 "restart-strategy.type", "none",
                 "rest.bind-address", "127.0.0.1",
                 "jobmanager.bind-host", "127.0.0.1")));
-        if (args[0].equals("revenue")) {
-            revenue(flink);
-        } else {
-            delays(flink);
+        switch (args[0]) {
+            case "sums" -> sums(flink);
+            case "revenue" -> revenue(flink);
+            default -> delays(flink);
         }
         flink.execute(args[0]);
+    }
+
+    private static void sums(StreamExecutionEnvironment flink) throws IOException {
+        Map<String, String> cities = table("shops.csv");
+        read(flink, "orders.csv", Order.class, WatermarkStrategy.noWatermarks())
+                .map(order -> new Sale(
+                        cities.get(order.shop()), localMs(order.placed(), OSLO) / DAY.toMillis(), order.cents()))
+                .keyBy(sale -> Tuple2.of(sale.city(), sale.epochDay()), Types.TUPLE(Types.STRING, Types.LONG))
+                .reduce((sum, sale) -> new Sale(sum.city(), sum.epochDay(), sum.cents() + sale.cents()))
+                .sinkTo((Sink<Sale>) context -> new RevenueTable())
+                .setParallelism(1);
     }
 
     private static void revenue(StreamExecutionEnvironment flink) throws IOException {
@@ -167,13 +178,13 @@ public final class FlinkPipelines {
         }
     }
 
-    /** Commits its rows at each checkpoint. A row that is repeated after a failure replaces itself. */
+    /** Commits the latest sum of each city and day at each checkpoint. A row that is repeated after a failure replaces itself. */
     private static final class RevenueTable implements SinkWriter<Sale> {
-        private final List<Sale> sums = new ArrayList<>();
+        private final Map<Tuple2<String, Long>, Sale> sums = new LinkedHashMap<>();
 
         @Override
         public void write(Sale sum, Context context) {
-            sums.add(sum);
+            sums.put(Tuple2.of(sum.city(), sum.epochDay()), sum);
         }
 
         @Override
@@ -183,7 +194,7 @@ public final class FlinkPipelines {
                 database.createStatement()
                         .execute("CREATE TABLE IF NOT EXISTS revenue (day, city, cents, PRIMARY KEY (day, city))");
                 PreparedStatement insert = database.prepareStatement("REPLACE INTO revenue VALUES (?, ?, ?)");
-                for (Sale sum : sums) {
+                for (Sale sum : sums.values()) {
                     insert.setString(1, LocalDate.ofEpochDay(sum.epochDay()).toString());
                     insert.setString(2, sum.city());
                     insert.setLong(3, sum.cents());

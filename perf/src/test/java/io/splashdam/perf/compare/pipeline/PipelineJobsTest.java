@@ -19,19 +19,25 @@ class PipelineJobsTest {
     Path temp;
 
     @Test
-    void theMeasuredProgramHasTheSourcesAndTheSinkOfTheFirstPipeline() throws IOException {
-        try (InputStream in = RevenueJob.class.getResourceAsStream(RevenueJob.SOURCE)) {
-            String program = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    void theMeasuredProgramsAreThoseOfTheDocumentation() throws IOException {
+        String windowed = source(RevenueJob.WITH_WINDOWS);
+        assertThat(Files.readString(Path.of("../docs/start/first-pipeline.md")))
+                .as("copy the main method of the page to the resource %s", RevenueJob.WITH_WINDOWS.source())
+                .contains(windowed.substring(windowed.indexOf("    public static void main")) + "```");
+        assertThat(Files.readString(Path.of("../README.md")).replace("Revenue", "Sums"))
+                .as("copy the program of the README to the resource %s", RevenueJob.WITHOUT_WINDOWS.source())
+                .contains(source(RevenueJob.WITHOUT_WINDOWS));
+    }
 
-            assertThat(Files.readString(Path.of("../docs/start/first-pipeline.md")))
-                    .as("copy the main method of the page to the resource %s", RevenueJob.SOURCE)
-                    .contains(program.substring(program.indexOf("    public static void main")) + "```");
+    private static String source(RevenueJob job) throws IOException {
+        try (InputStream in = RevenueJob.class.getResourceAsStream(job.source())) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
     @Test
     void aPartOfANameSelectsWorkloads() {
-        assertThat(selectedBy("pipeline")).hasSize(4);
+        assertThat(selectedBy("pipeline")).hasSize(6);
         assertThat(selectedBy("pipeline-delays")).containsExactly("pipeline-delays-heap", "pipeline-delays-rocksdb");
         assertThat(selectedBy("pipeline-revenue-heap")).containsExactly("pipeline-revenue-heap");
         assertThat(selectedBy("pipe")).isEmpty();
