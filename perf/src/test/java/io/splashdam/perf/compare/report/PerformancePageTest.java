@@ -81,7 +81,7 @@ class PerformancePageTest {
         String flink = report.other().name();
         var table = table(report, "pipeline", "figure", "Splashdam", flink + ", heap", flink + ", RocksDB");
         var ratios = new StringBuilder();
-        for (String job : List.of("revenue", "delays")) {
+        for (String job : List.of("sums", "revenue", "delays")) {
             Result heap = result(report, "pipeline-" + job + "-heap");
             Result rocksDb = result(report, "pipeline-" + job + "-rocksdb");
             String title = heap.title().replaceFirst(",.*", "");
