@@ -57,8 +57,11 @@ final class WriterProgress {
     /** The pause while the thread has other records to process. */
     private static final long BUSY_PAUSE_MS = 50;
 
-    /** Writers with so many unread records have a backlog. Frequent rounds would only take CPU time from them. */
-    private static final long BACKLOG_RECORDS = 100_000;
+    /**
+     * Writers have a backlog if they need longer than this for the input that a round has seen. Frequent rounds would only take CPU time from
+     * them. The number of unread records says little, because a record of a packed exchange has hundreds of rows.
+     */
+    private static final long BACKLOG_MS = 4 * MAX_PAUSE_MS;
 
     /** If the ends take longer, a topic may have been deleted. */
     private static final int ENDS_TIMEOUT_MS = 1_000;
@@ -93,19 +96,23 @@ final class WriterProgress {
     private Set<String> stopped = Set.of();
     private long countedAtMs;
 
+    /** The ends of the writers' inputs in an earlier round. They are replaced when the writers have reached them. */
+    private Map<TopicPartition, Long> earlierEnds = Map.of();
+
+    private long earlierEndsAtMs;
+
     private record Stall(long offset, long sinceMs) {}
 
     /** A topic of the log, and the sub-topology that merges its writers. */
     private record Merged(String topic, Part reader, List<Part> writers) {}
 
     /**
-     * @param unreadRecords the input that the writers have not committed
-     * @param promises by topic and writer
+     *  @param promises by topic and writer
      */
     private record Result(
             long round,
             int commitsHash,
-            long unreadRecords,
+            boolean haveWritersBacklog,
             Map<TopicPartition, Long> ends,
             Map<String, Map<Long, Promise>> promises) {}
 
@@ -198,7 +205,7 @@ final class WriterProgress {
             finishedRound = result.round;
             changedMs = result.commitsHash == lastCommitsHash ? changedMs : endedMs;
             lastCommitsHash = result.commitsHash;
-            haveWritersBacklog = result.unreadRecords >= BACKLOG_RECORDS;
+            haveWritersBacklog = result.haveWritersBacklog;
             isFailing = false;
         } catch (CompletionException e) {
             if (!isFailing) {
@@ -211,7 +218,7 @@ final class WriterProgress {
     private Result read(long round, Set<TopicPartition> own, Set<Merged> merged, long nowMs) {
         if (!fills.areFinished(logClient)) {
             // The offsets of a writer do not show that it still has the rows of a table to send.
-            return new Result(round, 0, 0, Map.of(), Map.of());
+            return new Result(round, 0, false, Map.of(), Map.of());
         }
         Map<String, Set<String>> topics = upstream.topics(merged.stream().flatMap(each -> each.writers.stream()));
         Map<Input, Committed> commits = new HashMap<>();
@@ -258,18 +265,20 @@ final class WriterProgress {
         Map<TopicPartition, Long> ownEnds = new HashMap<>();
         own.forEach(partition -> ownEnds.put(partition, ends.getOrDefault(partition, 0L)));
 
-        return new Result(round, read.hashCode(), unreadRecords(commits, ends), ownEnds, promises);
+        return new Result(round, read.hashCode(), checkBacklog(commits, ends, nowMs), ownEnds, promises);
     }
 
-    /** Leaves out stopped writers, because the records of the others do not wait for them. */
-    private long unreadRecords(Map<Input, Committed> commits, Map<TopicPartition, Long> ends) {
-        return commits.entrySet().stream()
+    /** Returns true if the writers have a backlog. Leaves out stopped writers, because the records of the others do not wait for them. */
+    private boolean checkBacklog(Map<Input, Committed> commits, Map<TopicPartition, Long> ends, long nowMs) {
+        boolean isBehind = commits.entrySet().stream()
                 .filter(each -> !stopped.contains(each.getKey().applicationId()))
-                .mapToLong(each -> Math.max(
-                        0,
-                        ends.getOrDefault(each.getKey().partition(), 0L)
-                                - each.getValue().offset()))
-                .sum();
+                .anyMatch(each -> each.getValue().offset()
+                        < earlierEnds.getOrDefault(each.getKey().partition(), 0L));
+        if (!isBehind) {
+            earlierEnds = ends;
+            earlierEndsAtMs = nowMs;
+        }
+        return nowMs - earlierEndsAtMs > BACKLOG_MS;
     }
 
     /** Ignores the unread input of a found writer that does not advance, also for tasks that wait for it indirectly. */
