@@ -61,7 +61,7 @@ public final class RocksBackend implements StateBackend {
     private final byte[][] positionKeys;
     private final long[] positions;
     private final long[] inSyncMs;
-    private final EncodedWrite write = new EncodedWrite();
+    private final EncodedWrite write;
     private boolean isClosed;
 
     private RocksBackend(
@@ -69,6 +69,7 @@ public final class RocksBackend implements StateBackend {
             throws RocksDBException {
         this.directory = directory;
         this.specs = List.copyOf(specs);
+        this.write = new EncodedWrite();
         this.options = options;
         this.database = database;
         this.handles = opened.handles;
@@ -361,6 +362,14 @@ public final class RocksBackend implements StateBackend {
         }
     }
 
+    private void enlargeFilter(int store) {
+        try {
+            options.enlargeFilter(database, families[store]);
+        } catch (RocksDBException e) {
+            throw DatabaseFailure.whileWriting(directory, "Writing the options", e);
+        }
+    }
+
     private StateException readFailure(int store, RocksDBException e) {
         return DatabaseFailure.whileReading(
                 directory, "Reading store " + specs.get(store).name(), e);
@@ -371,9 +380,15 @@ public final class RocksBackend implements StateBackend {
         private final BatchEncoder encoder = new BatchEncoder();
         private final Map<Integer, long[]> moved = new LinkedHashMap<>();
 
+        /** The number of entries that each store has got since the database was opened. */
+        private final long[] puts = new long[specs.size()];
+
         @Override
         public void put(int store, byte[] key, int keyAt, int keyLength, byte[] value, int valueAt, int valueLength) {
             encoder.put(families[store].getID(), key, keyAt, keyLength, value, valueAt, valueLength);
+            if (++puts[store] == RocksOptions.PUTS_OF_LARGE_STORE) {
+                enlargeFilter(store);
+            }
         }
 
         @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.state.StateWrite;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,23 @@ class RocksMemoryTest {
             write.apply();
 
             assertThat(backend.property(0, "rocksdb.cur-size-active-mem-table")).isBetween(5_000L, 150_000L);
+        }
+    }
+
+    @Test
+    void aStoreWithManyWritesGetsALargerFilter(@TempDir Path directory) {
+        List<StoreSpec> specs = List.of(new StoreSpec("s", ValueLayout.PLAIN, true));
+        try (RocksBackend backend = RocksBackend.open(directory, specs, RocksMemory.shared(32 << 20))) {
+            StateWrite write = backend.write();
+            for (int i = 0; i < RocksOptions.PUTS_OF_LARGE_STORE; i++) {
+                write.put(0, ByteBuffer.allocate(4).putInt(i).array(), 0, 4, new byte[1], 0, 1);
+            }
+            write.apply();
+            backend.flush();
+            write.put(0, new byte[1], 0, 1, new byte[1], 0, 1);
+            write.apply();
+
+            assertThat(backend.property(0, "rocksdb.cur-size-active-mem-table")).isBetween(320_000L, 500_000L);
         }
     }
 }
