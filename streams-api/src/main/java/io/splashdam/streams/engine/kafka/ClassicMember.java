@@ -63,7 +63,7 @@ final class ClassicMember extends KafkaMember implements ConsumerRebalanceListen
         Consumer<Object, Object> created = settings.clients()
                 .consumer(
                         ConsumerRole.MAIN,
-                        withFetchSize(settings.member(
+                        withFetchLimits(settings.member(
                                 isolation,
                                 applicationId,
                                 instanceId,

@@ -40,6 +40,12 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
     /** A paused partition keeps the whole response in memory, with the records of all other partitions (ADR 168). */
     private static final int MAX_PARTITION_FETCH_BYTES = 256 << 10;
 
+    /**
+     * A task that returns to skipped records has to wait for the fetch that the consumer has sent in advance. At the ends of the partitions, that
+     * takes the whole {@code fetch.max.wait.ms}. With Kafka's 500 ms, the demo's backlog has stalled at 10,000 rows per second.
+     */
+    private static final int FETCH_WAIT_OF_MERGES_MS = 50;
+
     final String applicationId;
     final GroupMember.Context context;
     /** Does not change when the application restarts with the same state directory. */
@@ -76,11 +82,14 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
     }
 
     /** Lets many writers take short turns, because their readers have to keep the results of one turn of each. */
-    Map<String, Object> withFetchSize(Map<String, Object> config) {
+    Map<String, Object> withFetchLimits(Map<String, Object> config) {
         int bytes = FETCH_BYTES_OF_WRITERS / Math.max(1, context.layout().orderedWriters());
         config.putIfAbsent(
                 ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
                 Math.max(MIN_PARTITION_FETCH_BYTES, Math.min(MAX_PARTITION_FETCH_BYTES, bytes)));
+        if (context.layout().mergesWriters()) {
+            config.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_OF_MERGES_MS);
+        }
         return config;
     }
 

@@ -58,7 +58,7 @@ final class StreamsMember extends KafkaMember implements StreamsRebalanceListene
     /** As in Kafka Streams, the consumer does not come from the application's supplier, which could not create it. */
     @Override
     Consumer<Object, Object> create() {
-        var ofMember = withFetchSize(settings.streamsMember(isolation, applicationId, number));
+        var ofMember = withFetchLimits(settings.streamsMember(isolation, applicationId, number));
         return settings.clients().mainConsumer(ofMember, config -> {
             // Without deserializers as arguments, the consumer creates those of the settings.
             AsyncKafkaConsumer<Object, Object> created =

@@ -29,6 +29,7 @@ public final class GroupLayout {
     private final String applicationId;
     private final int outputPartitions;
     private final int orderedWriters;
+    private final boolean mergesWriters;
     private final Set<TaskId> stateful = new TreeSet<>();
     private final Map<Integer, SubTopology> parts = new HashMap<>();
 
@@ -44,6 +45,7 @@ public final class GroupLayout {
                 .filter(part -> taskPlan.order().isSequenced(part.getKey()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
+        this.mergesWriters = !taskPlan.order().mergedTopics().isEmpty();
         this.outputPartitions = topology.subTopologies().stream()
                 .flatMap(part -> part.sinks().stream())
                 .filter(sink -> sink.topicExtractor() == null)
@@ -155,5 +157,10 @@ public final class GroupLayout {
     /** Returns the number of tasks whose results later tasks may have to merge. */
     public int orderedWriters() {
         return orderedWriters;
+    }
+
+    /** Returns true if some tasks merge the records of several writers, which can require them to fetch records again. */
+    public boolean mergesWriters() {
+        return mergesWriters;
     }
 }

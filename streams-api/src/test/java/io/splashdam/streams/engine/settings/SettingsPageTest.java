@@ -52,7 +52,8 @@ class SettingsPageTest {
             Clients
             An application in the process of a single broker has no clients. Others also accept the remaining settings of Kafka's consumer,
             producer and admin client, such as `ssl.*` and `sasl.*`. Members are static, and `session.timeout.ms` is 6,000 by default.
-            A member's `transaction.timeout.ms` is 10,000 by default, as in Kafka Streams. Its `max.partition.fetch.bytes` is at most 262,144; raise it for distant brokers.""",
+            A member's `transaction.timeout.ms` is 10,000 by default, as in Kafka Streams. Its `max.partition.fetch.bytes` is at most 262,144; raise it for distant brokers.
+            Its `fetch.max.wait.ms` is 50 if tasks merge the records of several writers.""",
             Scope.GROUP,
             "Groups\nInstances on a cluster form a group, unless they have `exchange=local`.",
             Scope.ASSIGNMENT,
