@@ -1,7 +1,9 @@
 package io.splashdam.pipeline;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -114,12 +116,12 @@ class ArchitectureTest {
             .belongToAnyOf(Pipeline.class, PipelineBuilder.class);
 
     @ArchTest
-    static final ArchRule onlyTheApiTheCommandsAndTheLifeCycleUseSavepoints = noClasses()
+    static final ArchRule onlyTheApiAndTheCommandsUseSavepoints = noClasses()
             .that()
-            .resideOutsideOfPackages("io.splashdam.pipeline", "..command", "..lifecycle", "..savepoint")
+            .resideOutsideOfPackages("io.splashdam.pipeline", "..command", "..savepoint")
             .should()
-            .dependOnClassesThat()
-            .resideInAPackage("..savepoint");
+            // A start rescales state that has got more threads (ADR 227).
+            .dependOnClassesThat(resideInAPackage("..savepoint").and(not(simpleName("RescaleForThreads"))));
 
     @ArchTest
     static final ArchRule theInterfacesOfConnectorsDependOnNoOtherPackage = noClasses()
