@@ -33,8 +33,10 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
@@ -306,6 +308,47 @@ class ReplayedJoinsIT {
         orders("2 a 4");
         assertThat(run(definition)).isEmpty();
         assertThat(results()).containsEntry("2", "a3");
+    }
+
+    /** The task of shop d is far ahead of the other one at the stop. Each order has the price that was set just before it. */
+    @Test
+    void aStopInMidBacklogLeavesTheOrderOfProducersAlone() throws Exception {
+        rowOrigin = "producer";
+        orderOrigin = "producer";
+        PipelineBuilder definition = definition().application("match", ReplayedJoinsIT::joinSlowly);
+        Map<String, String> expected = new HashMap<>();
+        try (var prices = TopicWriter.of(log, "shops", Serdes.String(), Serdes.String());
+                var orders = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
+            for (int time = 1; time <= 2_000; time++) {
+                for (String shop : time % 500 == 0 ? List.of("a", "d") : List.of("a")) {
+                    var unused = prices.write(shop, "" + time, 10L * time);
+                    unused = orders.write(shop, shop + time, 10L * time + 1);
+                    expected.put(shop + time, "" + time);
+                }
+            }
+        }
+        try (var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.serve();
+            Awaitility.await()
+                    .pollInterval(Duration.ofMillis(5))
+                    .until(() -> results().containsKey("d2000"));
+        }
+        assertThat(results()).hasSizeLessThan(expected.size());
+
+        run(definition);
+        assertThat(results()).isEqualTo(expected);
+
+        recalculate(definition);
+        run(definition);
+        assertThat(results()).isEqualTo(expected);
+    }
+
+    private static void joinSlowly(StreamsBuilder builder) {
+        var text = Consumed.with(Serdes.String(), Serdes.String());
+        toResults(builder.stream("orders", text)
+                .peek((shop, id) -> LockSupport.parkNanos(500_000))
+                .join(builder.table("shops", text), KeyValue::pair)
+                .map((shop, idAndPrice) -> idAndPrice));
     }
 
     private void runFourNights(PipelineBuilder definition) throws Exception {

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
 import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
 import io.splashdam.streams.engine.pipeline.SubTopologyOrder;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Waits until the input has passed the parts of a released instance. Thread-safe. */
@@ -93,6 +94,7 @@ public final class Drain {
         for (ManagedApplication app : instance.apps()) {
             app.totals().complete();
         }
+        new ReplayOrder(parts, new InputKinds(parts), instance.logClient(), List.of()).onEnded();
         return true;
     }
 

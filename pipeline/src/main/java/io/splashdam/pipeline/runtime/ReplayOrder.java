@@ -54,6 +54,9 @@ final class ReplayOrder {
     /** True if the applications of this run order their inputs by the boundaries. */
     private boolean isApplied;
 
+    /** True if this start has recorded no boundary, because it continues the order of a run that was stopped. */
+    private boolean isContinued;
+
     /** @param running the applications that get the times, and then fetch records */
     ReplayOrder(PartGraph parts, InputKinds kinds, LogClient logClient, List<ManagedApplication> running) {
         this.parts = parts;
@@ -99,7 +102,8 @@ final class ReplayOrder {
             long earlierMs = newestRowMs(copiedBeforeMs, processed);
             boolean hasNewRows = hasNewRecords(rows, processed);
             boolean rowsComeAlone = runsNow && !hasNewRecords(events, processed);
-            if (hasNewRows || earlierMs > lastMs()) {
+            isContinued = !rowsComeAlone && continuesStoppedRun(processed);
+            if (!isContinued && (hasNewRows || earlierMs > lastMs())) {
                 addBoundary(earlierMs, rowsComeAlone, processed);
             }
             // Events that share a boundary lose their order in time, so a run applies the boundaries only if it needs
@@ -110,6 +114,40 @@ final class ReplayOrder {
             warnOfLostOrder(processed);
         }
         publish();
+    }
+
+    /**
+     * Returns true if the last run was stopped, and only producers have changed the rows. Its tasks may be far apart in time, so a boundary behind
+     * the first of them would move the backlog of the others.
+     */
+    private boolean continuesStoppedRun(ProcessedInput processed) {
+        List<Input> copied =
+                rows.stream().filter(input -> kinds.isCopied(input.topic())).toList();
+        boolean haveSourcesChangedRows = copiedBeforeMs > lastMs() || hasNewRecords(copied, processed);
+        return hasRowsOfProducers() && !haveSourcesChangedRows && offsetSum(processed) != boundaries.end();
+    }
+
+    private boolean hasRowsOfProducers() {
+        return topics(rows).stream().anyMatch(kinds::hasRowsOfProducers);
+    }
+
+    private long offsetSum(ProcessedInput processed) {
+        List<String> origins = inputs.stream()
+                .flatMap(input -> input.origins().stream())
+                .distinct()
+                .toList();
+        return ProcessedInput.partitions(origins, logClient).stream()
+                .mapToLong(processed::offset)
+                .sum();
+    }
+
+    /** Called when a run has processed all its input. */
+    synchronized void onEnded() {
+        if (hasRowsOfProducers()) {
+            ProcessedInput processed = read();
+            boundaries.setEnd(offsetSum(processed));
+            boundaries.write();
+        }
     }
 
     private void warnOfLostOrder(ProcessedInput processed) {
@@ -128,11 +166,12 @@ final class ReplayOrder {
 
     /** Called when the existing input is in the log. Later events meet the rows that were written before them. */
     synchronized void onStarted(boolean isEnding) {
-        boolean getsRowsWithTimestamps =
-                topics(rows).stream().anyMatch(kinds::hasRowsOfProducers) || !(isEnding || kinds.movesLiveRows());
+        boolean getsRowsWithTimestamps = hasRowsOfProducers() || !(isEnding || kinds.movesLiveRows());
         for (Input input : events) {
             boolean isNeeded = getsRowsWithTimestamps && kinds.paths.hasEventTimes(input.topic());
-            boundaries.setLive(input, isNeeded ? ends(input) : List.of());
+            if (!isContinued || boundaries.live(input) == null) {
+                boundaries.setLive(input, isNeeded ? ends(input) : List.of());
+            }
         }
         boundaries.write();
     }

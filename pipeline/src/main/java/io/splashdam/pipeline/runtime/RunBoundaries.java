@@ -27,6 +27,8 @@ public final class RunBoundaries {
 
     private static final RecordType<Readers> READERS = RecordType.of("run-readers", Readers.class);
 
+    private static final RecordType<End> END = RecordType.of("run-end", End.class);
+
     private final LogClient logClient;
     private final PipelineRecords records;
     private Snapshot stored;
@@ -62,6 +64,9 @@ public final class RunBoundaries {
 
     /** @param applicationIds the applications whose progress counts */
     private record Readers(List<String> applicationIds) {}
+
+    /** @param offsetSum the sum of the offsets that had been processed when the last run reached the end of its input */
+    private record End(long offsetSum) {}
 
     RunBoundaries(LogClient logClient, String pipelineId) {
         this.logClient = logClient;
@@ -147,6 +152,15 @@ public final class RunBoundaries {
 
     void setReaders(List<String> applicationIds) {
         stored.put(READERS, RecordType.SINGLE, new Readers(applicationIds));
+    }
+
+    /** Returns the value of {@link #setEnd}, or 0. */
+    long end() {
+        return stored.get(END, RecordType.SINGLE).map(End::offsetSum).orElse(0L);
+    }
+
+    void setEnd(long offsetSum) {
+        stored.put(END, RecordType.SINGLE, new End(offsetSum));
     }
 
     /** Writes what has changed. */
