@@ -75,7 +75,7 @@ class ArchitectureTest {
             Set.of("engine.log"),
             Set.of("engine.plan"),
             Set.of("engine.assignment", "engine.dsl"),
-            Set.of("engine.async", "engine.delay", "engine.exchange"),
+            Set.of("engine.async", "engine.delay", "engine.exchange", "engine.timer"),
             Set.of("engine.task"),
             Set.of("engine.processor"),
             Set.of("engine.operator.foreignkey"),

@@ -5,6 +5,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
+import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.pause.PausedParts;
@@ -18,6 +19,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
+import io.splashdam.streams.engine.time.ApplicationClock.Input;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -50,6 +52,9 @@ public final class PipelineInstance implements AutoCloseable {
 
     private static final long SLOW_START_NS = 30_000_000_000L;
 
+    /** A plugin does not say when it has caught up with its system. Timers give it this time. */
+    private static final long PLUGIN_START_NS = 30_000_000_000L;
+
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     private final PipelineDefinition definition;
@@ -75,6 +80,9 @@ public final class PipelineInstance implements AutoCloseable {
     private final HttpServers servers = new HttpServers();
 
     private volatile boolean isClosed;
+
+    /** The {@link System#nanoTime} from which the sources may have copied what happened during the stop. Null until all records flow. */
+    private volatile @Nullable Long flowingFromNs;
 
     /** The failure that a connector had when it was closed. */
     private volatile @Nullable PipelineException connectorFailure;
@@ -107,6 +115,16 @@ public final class PipelineInstance implements AutoCloseable {
         this.connectors = new ConnectRunner(parts.id(), limitedLog(), registry);
         this.paused = new PausedParts(parts.id(), logClient, InstantSource.system());
         connectors.onChange(signals::onChange);
+        apps.forEach(app -> app.clock().setInput(this::input));
+    }
+
+    /** Says whether quiet topics mean that nothing happens, so that timers may fire. Called by the stream threads. */
+    private Input input() {
+        Long fromNs = flowingFromNs;
+        if (fromNs == null || !paused.isService()) {
+            return fromNs == null ? Input.INCOMPLETE : Input.BOUNDED;
+        }
+        return System.nanoTime() - fromNs >= 0 && connectors.hold().areSourcesCurrent() ? Input.LIVE : Input.INCOMPLETE;
     }
 
     /** Returns an instance of some of the parts that has not started. The same request stops both instances. */
@@ -259,6 +277,7 @@ public final class PipelineInstance implements AutoCloseable {
             plugins.beginService();
         }
         plugins.start(PluginWorker.Load.NONE);
+        flowingFromNs = System.nanoTime() + (parts.plugins().stream().anyMatch(Part::isSource) ? PLUGIN_START_NS : 0);
     }
 
     void release() {

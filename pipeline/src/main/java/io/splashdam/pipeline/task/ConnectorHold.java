@@ -108,6 +108,15 @@ public final class ConnectorHold {
         return task(name).hasCopiedExistingInput();
     }
 
+    /** Returns true if each source of this process has copied the input that it found at its start, and is still working. */
+    public boolean areSourcesCurrent() {
+        return tasks.stream().filter(ConnectorTask::isSource).allMatch(task -> switch (task.state()) {
+            case RUNNING -> task.hasCopiedExistingInput();
+            case STANDBY, EXHAUSTED -> true;
+            case STARTING, PAUSED, RETRYING, FAILED, STOPPED -> false;
+        });
+    }
+
     /** Returns a test for whether the sources that run in this process have committed what they can read now. */
     public BooleanSupplier sourcesCaughtUp() {
         // The poll that is in progress may have missed the latest data.

@@ -200,6 +200,10 @@ public abstract class ConnectorTask implements Runnable {
         return isLoaded || (joined != null && LOADED.equals(joined.activeAnnouncement()));
     }
 
+    final ConnectorState state() {
+        return state;
+    }
+
     /** Returns how often {@link #work} has had nothing to do. */
     final long idlePolls() {
         return idlePolls.sum();

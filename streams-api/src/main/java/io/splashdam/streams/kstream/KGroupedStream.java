@@ -1,5 +1,8 @@
 package io.splashdam.streams.kstream;
 
+import java.time.Duration;
+import java.util.function.BiConsumer;
+
 /**
  * Represents a stream whose records are grouped by key, to be aggregated into a table. Records without a key or a
  * value are dropped.
@@ -128,4 +131,84 @@ public interface KGroupedStream<K, V> {
      * }</pre>
      */
     SessionWindowedKStream<K, V> windowedBy(SessionWindows windows);
+
+    /**
+     * Calls a function for each record, with the state and the timers of its key. The records and timers of a key are passed in the order of their
+     * event times, whatever the order of the input. A live record therefore waits about two seconds for older ones. If no records arrive in a service,
+     * event time continues with the wall clock. State, timers and results are committed together. Kafka Streams does not have this method.
+     *
+     * <pre>{@code
+     * clicks.groupByKey().process(Long.class, Long.class,
+     *         (click, user) -> {
+     *             user.setState(user.state() == null ? 1 : user.state() + 1);
+     *             user.setTimer("gone", user.eventTime().plusSeconds(600));
+     *         },
+     *         (timer, user) -> {
+     *             user.emit(user.state());
+     *             user.setState(null);
+     *         })
+     * }</pre>
+     *
+     * @param state the class of the state, which is stored with its serde from {@code Serdes}, or else as JSON
+     * @param result the class of the results, which are written in the same way
+     * @param onRecord gets the value of each record. A record that is older than one that was passed before is passed at once, and is reported as late
+     * @param onTimer gets the name of each timer that fires
+     */
+    default <S, R> KStream<K, R> process(
+            Class<S> state,
+            Class<R> result,
+            BiConsumer<? super V, KeyContext<K, S, R>> onRecord,
+            BiConsumer<String, KeyContext<K, S, R>> onTimer) {
+        return process(state, result, onRecord, onTimer, Timed.DEFAULT);
+    }
+
+    /** Like {@link #process(Class, Class, BiConsumer, BiConsumer)}, with a name or a grace period. */
+    default <S, R> KStream<K, R> process(
+            Class<S> state,
+            Class<R> result,
+            BiConsumer<? super V, KeyContext<K, S, R>> onRecord,
+            BiConsumer<String, KeyContext<K, S, R>> onTimer,
+            Timed timed) {
+        throw AdditionalOperators.notImplemented(this, "process");
+    }
+
+    /**
+     * Forwards each record that no record of {@code followers} with the same key follows within a duration. A follower counts from the timestamp
+     * of the record up to the end of the duration, both included. That end becomes the timestamp of the result. Time advances as in {@link
+     * #process(Class, Class, BiConsumer, BiConsumer)}. Kafka Streams does not have this method.
+     *
+     * <pre>{@code
+     * orders.groupByKey().notFollowedBy(payments.groupByKey(), Duration.ofMinutes(30))
+     * }</pre>
+     *
+     * @throws IllegalArgumentException if the duration is null or negative
+     */
+    default KStream<K, V> notFollowedBy(KGroupedStream<K, ?> followers, Duration within) {
+        return notFollowedBy(followers, within, Timed.DEFAULT);
+    }
+
+    /** Like {@link #notFollowedBy(KGroupedStream, Duration)}, with a name or a grace period. */
+    default KStream<K, V> notFollowedBy(KGroupedStream<K, ?> followers, Duration within, Timed timed) {
+        throw AdditionalOperators.notImplemented(this, "notFollowedBy");
+    }
+
+    /**
+     * Forwards the last record of a key when the key has had no further record for more than a duration, once for each silence. The end of the
+     * duration becomes the timestamp of the result. Time advances as in {@link #process(Class, Class, BiConsumer, BiConsumer)}. Kafka Streams does not
+     * have this method.
+     *
+     * <pre>{@code
+     * heartbeats.groupByKey().silentFor(Duration.ofMinutes(5))
+     * }</pre>
+     *
+     * @throws IllegalArgumentException if the duration is null or negative
+     */
+    default KStream<K, V> silentFor(Duration duration) {
+        return silentFor(duration, Timed.DEFAULT);
+    }
+
+    /** Like {@link #silentFor(Duration)}, with a name or a grace period. */
+    default KStream<K, V> silentFor(Duration duration, Timed timed) {
+        throw AdditionalOperators.notImplemented(this, "silentFor");
+    }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * its inputs.
  *
  * @param matched the records of either side that have found a partner
- * @param unmatched the records of the left side that have found none
+ * @param unmatched the records of the left side that have found none. It is 0 while all of them can still find one
  * @param leftKeys a few keys of the left side without a partner
  * @param rightKeys the same for the right side, if both sides look for partners
  * @param tableKey any key of the table on the right side, or empty

@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.time.InstantSource;
@@ -50,7 +51,8 @@ public record InstanceContext(
         AtomicReference<ExchangeMode> chosenExchange,
         AtomicReference<List<Lifecycle>> pipeline,
         Supervision supervision,
-        ReplayTimes replayTimes) {
+        ReplayTimes replayTimes,
+        ApplicationClock applicationClock) {
     /** Returns the context of an instance that connects to {@code bootstrap.servers}. */
     public static InstanceContext connecting(
             AppSettings settings, @Nullable KafkaClientSupplier supplier, InstantSource clock) {
@@ -73,7 +75,8 @@ public record InstanceContext(
                 new AtomicReference<>(),
                 new AtomicReference<>(),
                 new Supervision(),
-                new ReplayTimes());
+                new ReplayTimes(),
+                new ApplicationClock());
     }
 
     /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
@@ -95,7 +98,8 @@ public record InstanceContext(
                 new AtomicReference<>(),
                 new AtomicReference<>(),
                 new Supervision(),
-                new ReplayTimes());
+                new ReplayTimes(),
+                new ApplicationClock());
     }
 
     /**
@@ -160,6 +164,7 @@ public record InstanceContext(
                 settings.handlers(),
                 supervision.skips(),
                 replayTimes,
+                applicationClock,
                 metrics,
                 settings.offsetReset(),
                 cacheSize(threadCount),

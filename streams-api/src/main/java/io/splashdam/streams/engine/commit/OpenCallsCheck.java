@@ -30,8 +30,9 @@ public final class OpenCallsCheck {
         this.group = group;
         this.logClient = logClient;
         this.generations = CallStore.generations(topology);
-        boolean hasExpiry = topology.subTopologies().stream().anyMatch(SubTopology::hasExpiry);
-        this.open = new HashSet<>(CallStore.count(topology) == 0 && !hasExpiry ? Set.of() : inputs);
+        boolean hasSteps =
+                topology.hasTimers() || topology.subTopologies().stream().anyMatch(SubTopology::hasExpiry);
+        this.open = new HashSet<>(CallStore.count(topology) == 0 && !hasSteps ? Set.of() : inputs);
     }
 
     /** Returns what the offsets of a group say about stored calls. Partitions without any have no entry. */

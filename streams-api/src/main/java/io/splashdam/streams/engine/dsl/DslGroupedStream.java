@@ -24,6 +24,7 @@ import io.splashdam.streams.kstream.Initializer;
 import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.KeyContext;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Reducer;
@@ -31,10 +32,13 @@ import io.splashdam.streams.kstream.SessionWindowedKStream;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.TimeWindowedKStream;
+import io.splashdam.streams.kstream.Timed;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windows;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
@@ -171,6 +175,38 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
     @Override
     public <A> CogroupedKStream<K, A> cogroup(Aggregator<? super K, ? super V, A> aggregator) {
         return new DslCogroup<K, A>(graph).cogroup(this, aggregator);
+    }
+
+    @Override
+    public <S, R> KStream<K, R> process(
+            Class<S> state,
+            Class<R> result,
+            BiConsumer<? super V, KeyContext<K, S, R>> onRecord,
+            BiConsumer<String, KeyContext<K, S, R>> onTimer,
+            Timed timed) {
+        return new DslTimers<>(this, "process with timers", timed).process(state, result, onRecord, onTimer);
+    }
+
+    @Override
+    public KStream<K, V> notFollowedBy(KGroupedStream<K, ?> followers, Duration within, Timed timed) {
+        var others = (DslGroupedStream<K, ?>) Objects.requireNonNull(followers, "followers cannot be null");
+        return new DslTimers<>(this, "notFollowedBy", timed).notFollowedBy(others, within);
+    }
+
+    @Override
+    public KStream<K, V> silentFor(Duration duration, Timed timed) {
+        return new DslTimers<>(this, "silentFor", timed).silentFor(duration);
+    }
+
+    /** Returns the node before any repartitioning. */
+    String node() {
+        return node;
+    }
+
+    /** Returns a stream with the serdes of this one, for a node that merges its records with those of another one. */
+    DslGroupedStream<K, V> mergedWith(DslGroupedStream<K, ?> other, String merge) {
+        return new DslGroupedStream<>(
+                graph, merge, null, keySerde, valueSerde, isRepartitioned || other.isRepartitioned);
     }
 
     @Nullable

@@ -115,8 +115,13 @@ public final class ConnectedTasks {
 
     /** See {@link GroupClock#follow}. */
     void follow(InputContext context, long finishedRound) {
-        needsRound =
-                clock != null && clock.follow(context.nowMs(), finishedRound, context.nextRound(), this::lowerBoundMs);
+        needsRound = clock != null
+                && clock.follow(
+                        context.applicationClock(),
+                        context.nowMs(),
+                        finishedRound,
+                        context.nextRound(),
+                        this::lowerBoundMs);
     }
 
     private long lowerBoundMs(long round) {

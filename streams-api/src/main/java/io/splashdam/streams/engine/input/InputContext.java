@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.time.Arrivals;
 import io.splashdam.streams.engine.time.HeldTimes;
 import io.splashdam.streams.engine.time.InputWait;
@@ -48,6 +49,7 @@ public final class InputContext implements PartitionClock.WallClock {
     private final InputLags lags;
     private final DropCounts drops;
     private final ReplayTimes replayTimes;
+    private final ApplicationClock applicationClock;
     private final long maxTaskIdleMs;
     private final long maxAheadMs;
     private final long graceMs;
@@ -70,6 +72,7 @@ public final class InputContext implements PartitionClock.WallClock {
         this.limitsWaits = config.maxOrderWaitMs() >= 0;
         this.drops = config.metrics().drops();
         this.replayTimes = config.replayTimes();
+        this.applicationClock = config.applicationClock();
         this.lags = config.metrics().meter().lags();
         this.maxTaskIdleMs = config.maxTaskIdleMs();
 
@@ -83,6 +86,15 @@ public final class InputContext implements PartitionClock.WallClock {
 
     public InputLags lags() {
         return lags;
+    }
+
+    ApplicationClock applicationClock() {
+        return applicationClock;
+    }
+
+    @Override
+    public boolean isLive() {
+        return applicationClock.input() == ApplicationClock.Input.LIVE;
     }
 
     boolean awaitsReplayTimes() {

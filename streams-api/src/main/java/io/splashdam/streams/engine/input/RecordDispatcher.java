@@ -338,16 +338,32 @@ public final class RecordDispatcher {
         return () -> isPaused || checks.stream().allMatch(BooleanSupplier::getAsBoolean);
     }
 
+    /** Ends the waits of the operators with timers. Returns a test that becomes true when each of their tasks has the time of the others. */
+    public BooleanSupplier endWaitsOfTimers() {
+        List<ConnectedTasks> asked = groups;
+        List<BooleanSupplier> checks = groups.stream()
+                .map(ConnectedTasks::clock)
+                .filter(Objects::nonNull)
+                .flatMap(clock -> clock.endWaits(context.applicationClock()))
+                .toList();
+        return () -> isPaused || !asked.equals(groups) || checks.stream().allMatch(BooleanSupplier::getAsBoolean);
+    }
+
     /**
      * Returns a test that becomes true when the tasks have learned the times that their writers have committed by now, and have
      * closed the windows that their present times close.
+     *
+     * @param isReady must be true before these windows count as closed
      */
-    public BooleanSupplier checkTime() {
+    public BooleanSupplier checkTime(BooleanSupplier isReady) {
         BooleanSupplier knowsWriters = checkWriters();
         // An advance that follows the test may leave steps, so one has to precede it.
         long[] knownAt = {Long.MAX_VALUE};
         return () -> {
-            if (knownAt[0] == Long.MAX_VALUE && knowsWriters.getAsBoolean() && scanner.isDone()) {
+            if (knownAt[0] == Long.MAX_VALUE
+                    && knowsWriters.getAsBoolean()
+                    && scanner.isDone()
+                    && isReady.getAsBoolean()) {
                 knownAt[0] = advances;
             }
             return isPaused || (knownAt[0] < advances && !hasSteps());

@@ -91,7 +91,7 @@ public final class StepTotals {
                     DEDUPLICATE,
                     STREAM_TABLE_JOIN -> StepReason.UNFINISHED;
             case ASYNC, DELAY -> StepReason.WAITING;
-            case PROCESSOR -> StepReason.NOT_FORWARDED;
+            case PROCESSOR, TIMERS -> StepReason.NOT_FORWARDED;
             case REGROUP,
                     TABLE_TRANSFORMER,
                     TABLE_SOURCE,

@@ -18,6 +18,12 @@ public final class JoinMatches {
     private long matched;
     private volatile String tableKey = "";
 
+    /** The event time up to which the first of the waiting records can find a partner. */
+    private long firstWindowEndMs = Long.MAX_VALUE;
+
+    /** True while no record of a join of streams has missed its partner for good. */
+    private volatile boolean areAllWaiting;
+
     private JoinMatches(boolean keepsKeys) {
         this.keepsKeys = keepsKeys;
     }
@@ -53,6 +59,21 @@ public final class JoinMatches {
         (isLeft ? left : right).add(keepsKeys ? key : Field.NULL);
     }
 
+    /** Called before {@link #onMiss} if the record can still find a partner, up to an event time. */
+    public void onWaiting(long windowEndMs) {
+        if (firstWindowEndMs == Long.MAX_VALUE) {
+            areAllWaiting = true;
+        }
+        firstWindowEndMs = Math.min(firstWindowEndMs, windowEndMs);
+    }
+
+    /** Called at each commit of a join of streams. */
+    public void onTime(long streamTimeMs) {
+        if (streamTimeMs > firstWindowEndMs) {
+            areAllWaiting = false;
+        }
+    }
+
     /** Returns the number of calls of {@link #onMiss}. */
     public long misses() {
         return left.misses() + right.misses();
@@ -67,6 +88,6 @@ public final class JoinMatches {
     }
 
     private JoinReport report() {
-        return new JoinReport(matched, left.misses(), left.texts(), right.texts(), tableKey);
+        return new JoinReport(matched, areAllWaiting ? 0 : left.misses(), left.texts(), right.texts(), tableKey);
     }
 }

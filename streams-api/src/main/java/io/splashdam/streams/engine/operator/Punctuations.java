@@ -103,7 +103,7 @@ public final class Punctuations {
     }
 
     /** Returns an action whose time and exceptions are treated like those of a punctuation. */
-    Runnable guarded(String operator, Runnable action) {
+    public Runnable guarded(String operator, Runnable action) {
         return () ->
                 meter.of(operator).run(() -> OperatorFailureHandler.run(operatorFailureHandler, operator, action::run));
     }

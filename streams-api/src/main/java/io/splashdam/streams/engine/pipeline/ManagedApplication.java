@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.time.ReplayTimes;
 import java.time.Duration;
 import java.util.List;
@@ -116,6 +117,10 @@ public final class ManagedApplication {
 
     public Supervision supervision() {
         return lifecycle.context().supervision();
+    }
+
+    public ApplicationClock clock() {
+        return lifecycle.context().applicationClock();
     }
 
     public ReplayTimes replayTimes() {

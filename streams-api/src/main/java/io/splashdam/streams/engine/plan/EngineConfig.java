@@ -7,6 +7,7 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.task.DefaultSerdes;
+import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.errors.ExceptionHandlers;
@@ -35,6 +36,7 @@ public record EngineConfig(
         ExceptionHandlers handlers,
         Skips skips,
         ReplayTimes replayTimes,
+        ApplicationClock applicationClock,
         AppMetrics metrics,
         OffsetReset offsetReset,
         CacheSize cache,
@@ -56,6 +58,7 @@ public record EngineConfig(
                 others,
                 skips,
                 replayTimes,
+                applicationClock,
                 metrics,
                 offsetReset,
                 cache,
@@ -74,6 +77,7 @@ public record EngineConfig(
                 handlers,
                 skips,
                 replayTimes,
+                applicationClock,
                 metrics,
                 offsetReset,
                 cache,
@@ -100,6 +104,7 @@ public record EngineConfig(
                 ExceptionHandlers.failing(),
                 Skips.NONE,
                 new ReplayTimes(),
+                new ApplicationClock(),
                 AppMetrics.unreported(true),
                 offsetReset,
                 CacheSize.fixed(maxCacheBytes),

@@ -116,6 +116,7 @@ record KeyGroup(ProcessorTopology topology, Layout layout, List<SubTopology> par
                         .anyMatch(kind -> kind.isAggregation()
                                 || isDeclaredKeyed(store)
                                 || kind == OperatorKind.DEDUPLICATE
+                                || kind == OperatorKind.TIMERS
                                 || kind == OperatorKind.TABLE_SOURCE
                                 || kind == OperatorKind.DERIVED_TABLE
                                 || (kind == OperatorKind.STREAM_JOIN

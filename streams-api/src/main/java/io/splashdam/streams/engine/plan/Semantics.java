@@ -57,9 +57,10 @@ public record Semantics(
                 ThreadPlan.Setting.ONE);
     }
 
-    /** Returns true if a topology runs in the order of time, which watermarks imply. */
+    /** Returns true if a topology runs in the order of time, which watermarks and timers imply. */
     public boolean keepsOrder(ExchangeMode used, ProcessorTopology topology) {
         return topology.hasWatermarks()
+                || topology.hasTimers()
                 || (isByTime
                         && waitsForPartitions
                         && (used != ExchangeMode.TOPIC

@@ -68,7 +68,7 @@ final class StreamSerdes {
         ProcessorNode processor = (ProcessorNode) node;
         return switch (processor.operator().kind()) {
             case SELECT_KEY, MAP, FLAT_MAP, REGROUP, PROCESSOR -> Optional.empty();
-            case AGGREGATE, TOP_N ->
+            case AGGREGATE, TOP_N, TIMERS ->
                 ownStore(processor).filter(store -> store.windows().isEmpty()).map(store -> new Known(store.key()));
             default -> ofParents(node, this::keys);
         };

@@ -35,6 +35,13 @@ final class Validation {
 
     private static void checkSettings(ExecutionPlan plan) {
         Semantics semantics = plan.semantics();
+        if (plan.topology().hasTimers()
+                && plan.exchange() == ExchangeMode.TOPIC
+                && !plan.topology().repartitions().isEmpty()) {
+            throw new StartFailure(
+                    "With exchange=topic, timers could overtake the records in the repartition topics of application "
+                            + semantics.applicationId() + "; set exchange=packed");
+        }
         if (semantics.inputWaitMs() == InputWait.UNLIMITED && !semantics.keepsOrder(plan.exchange(), plan.topology())) {
             throw new StartFailure("backfill=true requires processing.order=time, but application "
                     + semantics.applicationId()

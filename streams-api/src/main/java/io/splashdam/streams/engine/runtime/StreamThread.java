@@ -428,7 +428,7 @@ public final class StreamThread {
      * results. May be called by any thread.
      */
     public CountDownLatch followWriters() {
-        return await(current -> current.dispatcher().checkTime());
+        return await(current -> current.dispatcher().checkTime(() -> true));
     }
 
     /** Returns a latch that opens when the records that have arrived by now no longer delay output. May be called by any thread. */

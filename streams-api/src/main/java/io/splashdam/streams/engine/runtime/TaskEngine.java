@@ -456,7 +456,8 @@ public final class TaskEngine implements AutoCloseable {
             // The times of the operators are committed with the offsets.
             taskExecutor.renewOffsets();
         }
-        BooleanSupplier knowsTime = dispatcher().checkTime();
+        BooleanSupplier haveTimersFollowed = dispatcher().endWaitsOfTimers();
+        BooleanSupplier knowsTime = dispatcher().checkTime(haveTimersFollowed);
         return () -> {
             if (!knowsTime.getAsBoolean()) {
                 return false;

@@ -11,10 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Advances the clocks of tasks that take their records in one order, and that have watermarks or holds before them:
@@ -207,15 +209,30 @@ public final class GroupClock {
      * Applies the times that other tasks have committed; see {@link PendingTime}. Returns true if an idle operator
      * needs a further round.
      */
-    public boolean follow(long nowMs, long finishedRound, long nextRound, LongUnaryOperator lowerBoundMs) {
+    public boolean follow(
+            ApplicationClock application,
+            long nowMs,
+            long finishedRound,
+            long nextRound,
+            LongUnaryOperator lowerBoundMs) {
         inputs.forEach(input -> input.follow(finishedRound, lowerBoundMs));
         boolean needsRound = false;
         for (TimedTask task : upstreamFirst) {
             for (IdleOperator operator : task.clock().idleOperators()) {
                 needsRound |= operator.advance(nowMs, nextRound, lowerBoundMs);
             }
+            for (TimerClock timers : task.clock().timerClocks()) {
+                needsRound |= timers.advance(application, nowMs, nextRound, lowerBoundMs);
+            }
         }
         return needsRound;
+    }
+
+    /** Returns {@link TimerClock#endWaits} for each operator with timers. */
+    public Stream<BooleanSupplier> endWaits(ApplicationClock application) {
+        return upstreamFirst.stream()
+                .flatMap(task -> task.clock().timerClocks().stream())
+                .map(timers -> timers.endWaits(application));
     }
 
     /** Advances between records, but not past those that wait or are known to come. Returns true if records were forwarded. */

@@ -111,7 +111,7 @@ public final class IdlePartitions {
             } else if (!progress.isRead || progress.offset != (last == null ? -1 : last.offset)) {
                 watermark.onRead(progress.partitionTimeMs, nowMs);
             }
-            watermark.onWallClock(nowMs, () -> true);
+            watermark.onWallClock(nowMs, () -> true, false);
         });
         lastProgress = all;
         combined.update();

@@ -52,7 +52,7 @@ final class InputHoldPlan {
                 node -> Stream.concat(withSameTimestamps(node), observers.writersOfStores(node)));
     }
 
-    /** Returns true for the DSL's operators with windows, sessions or versions, and for those that wait until they close. */
+    /** Returns true for the DSL's operators with windows, sessions, versions or timers, and for those that wait until they close. */
     private boolean closesByTime(Node node) {
         if (node.part().application().waitMs() == 0
                 || !(observers.node(node) instanceof ProcessorNode processor)
@@ -64,7 +64,8 @@ final class InputHoldPlan {
     }
 
     private Stream<StoreSpec> storesWithTime(Node node) {
-        return observers.stores(node).filter(store -> store.shape().kind() != StoreShape.Kind.KEY_VALUE);
+        boolean hasTimers = OperatorKind.TIMERS.is(observers.node(node));
+        return observers.stores(node).filter(store -> hasTimers || store.shape().kind() != StoreShape.Kind.KEY_VALUE);
     }
 
     /** A history has no grace period, and neither has a lookup in a table of windows. */

@@ -163,6 +163,7 @@ final class Observers {
         }
         Application application = node.part.application();
         return application.id().isEmpty()
+                || OperatorKind.TIMERS.is(processor)
                 || (processor.operator().joinsWithTable() && hasVersions(node))
                 || stores(node)
                         .map(StoreSpec::name)

@@ -226,7 +226,9 @@ public final class OrderPlan {
 
     /** Returns true if a part of any application commits a {@link WriterTime} for each topic that it writes with positions. */
     public boolean commitsTimes(Part part) {
-        return isBehindHolders(part) || inputHolds.reaches(part);
+        return isBehindHolders(part)
+                || inputHolds.reaches(part)
+                || part.subTopology().hasTimers();
     }
 
     /** Returns true if a part of any application has watermarks or held records before it, and not only the holds of inputs. */
@@ -316,6 +318,11 @@ public final class OrderPlan {
                         && !part(subTopology).application().topology().isRepartition(topic)
                 ? inputHolds.of(part(subTopology), source, awaitedWriters(topic))
                 : null;
+    }
+
+    /** Returns the {@linkplain Application#waitMs wait} of the application that has a sub-topology. */
+    long waitMs(int subTopology) {
+        return parts.containsKey(subTopology) ? part(subTopology).application().waitMs() : 0;
     }
 
     /** Returns true if the holds of inputs can reach the windows of a sub-topology. */

@@ -25,6 +25,9 @@ public final class PartitionClock {
     /** The entry for the {@link Promise#stoppedMs} of the writers, if they have one. */
     public static final String STOPPED = CommitMetadata.OF_INPUT + "stopped";
 
+    /** The entry for {@link PartitionWatermark#arrivedMs}. */
+    private static final String LAST_ARRIVAL = CommitMetadata.OF_INPUT + "last";
+
     // The entries of the ExtractedHold in the metadata.
     private static final String WRITTEN = CommitMetadata.OF_INPUT + "written";
     private static final String SAFE = CommitMetadata.OF_INPUT + "safe";
@@ -62,6 +65,11 @@ public final class PartitionClock {
         /** Returns true while the input has a limit, so that the wall clock does not advance event time. */
         default boolean isStopped() {
             return false;
+        }
+
+        /** Returns true if the input is {@link ApplicationClock.Input#LIVE}. */
+        default boolean isLive() {
+            return true;
         }
 
         long nowMs();
@@ -159,7 +167,7 @@ public final class PartitionClock {
         outputTimes = MergeState.decodeOfTask(metadata.order()).times();
         committedLineage = Lineage.of(metadata);
         if (watermark != null) {
-            watermark.onRead(partitionTimeMs, wallClock.nowMs());
+            watermark.resume(partitionTimeMs, metadata.emittedMs().getOrDefault(LAST_ARRIVAL, NONE));
         }
         committedHeldMs = metadata.emittedMs().getOrDefault(HELD, HeldTimes.NOTHING);
         writers.resume(committedHeldMs);
@@ -175,6 +183,7 @@ public final class PartitionClock {
         CommitMetadata all = committedHeldMs == HeldTimes.NOTHING ? metadata : metadata.with(HELD, committedHeldMs);
         all = committedStoppedMs == HeldTimes.NOTHING ? all : all.with(STOPPED, committedStoppedMs);
         all = committedLineage == Lineage.NONE ? all : all.with(Lineage.ENTRY, committedLineage);
+        all = watermark == null || watermark.arrivedMs() == NONE ? all : all.with(LAST_ARRIVAL, watermark.arrivedMs());
         return hasWriters() && order.extractsTimestamps()
                 ? all.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs())
                 : all;
@@ -182,6 +191,9 @@ public final class PartitionClock {
 
     /** Called for the next record of a writer, which may have to wait. That of the only writer advances the watermark already. */
     public void onRead(long timestampMs, long logTimestampMs) {
+        if (watermark != null) {
+            watermark.onArrival(logTimestampMs, wallClock.nowMs());
+        }
         if (hasWriters()) {
             extractedHold.onRead(logTimestampMs);
         } else {
@@ -222,7 +234,7 @@ public final class PartitionClock {
         if (watermark != null && wallClock.isStopped()) {
             watermark.onLimit(() -> isEmpty() && isAtEnd.getAsBoolean());
         } else if (watermark != null) {
-            watermark.onWallClock(wallClock.nowMs(), () -> isEmpty() && isAtEnd.getAsBoolean());
+            watermark.onWallClock(wallClock.nowMs(), () -> isEmpty() && isAtEnd.getAsBoolean(), wallClock.isLive());
         }
     }
 

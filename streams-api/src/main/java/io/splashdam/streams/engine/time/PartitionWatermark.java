@@ -11,6 +11,14 @@ final class PartitionWatermark implements WatermarkInput {
     /** When records were last read, by the wall clock. */
     private long lastReadMs;
 
+    private final long startMs;
+
+    /** When the last of the known records arrived, as far as that was before {@link #startMs}. */
+    private long arrivedMs;
+
+    /** When the last record of an earlier run arrived, or {@link #startMs}. */
+    private long stoppedMs;
+
     /** How far the wall clock has advanced the time of the idle partition. */
     private long passedMs;
 
@@ -24,6 +32,9 @@ final class PartitionWatermark implements WatermarkInput {
     PartitionWatermark(Watermarks config, long nowMs) {
         this.config = config;
         this.lastReadMs = nowMs;
+        this.startMs = nowMs;
+        this.arrivedMs = nowMs;
+        this.stoppedMs = nowMs;
     }
 
     /** A partition that tasks write becomes idle by itself if it has neither records nor their progress. */
@@ -31,7 +42,25 @@ final class PartitionWatermark implements WatermarkInput {
         isOwnTopic = isOn;
     }
 
-    /** Called when a record has been read, and with the latest timestamp of an earlier run. */
+    /** Continues from the latest timestamp of an earlier run, and from its {@link #arrivedMs}, which may be {@link #NONE}. */
+    void resume(long timestampMs, long committedArrivalMs) {
+        latestMs = Math.max(latestMs, timestampMs);
+        stoppedMs = committedArrivalMs == NONE ? startMs : Math.min(startMs, committedArrivalMs);
+        arrivedMs = stoppedMs;
+    }
+
+    /** Called before {@link #onRead}. Only a record that was written during a stop has arrived before it is read. */
+    void onArrival(long logTimestampMs, long nowMs) {
+        boolean isOfStop = stoppedMs <= logTimestampMs && logTimestampMs < startMs;
+        arrivedMs = Math.max(arrivedMs, isOfStop ? logTimestampMs : nowMs);
+    }
+
+    /** Returns what a commit has to keep, so that the time of a stop counts. It is {@link #NONE} if time does not follow the wall clock. */
+    long arrivedMs() {
+        return config.isByWallClock() && latestMs != NONE ? arrivedMs : NONE;
+    }
+
+    /** Called when a record has been read. */
     void onRead(long timestampMs, long nowMs) {
         latestMs = Math.max(latestMs, timestampMs);
         lastReadMs = nowMs;
@@ -43,16 +72,18 @@ final class PartitionWatermark implements WatermarkInput {
      * Lets the wall clock pass.
      *
      * @param isAtEnd is asked before the partition becomes idle. One with unread records is slow, not idle
+     * @param isLive true if the input has all records that have arrived during a stop, so that the time of that stop counts
      */
-    void onWallClock(long nowMs, BooleanSupplier isAtEnd) {
+    void onWallClock(long nowMs, BooleanSupplier isAtEnd, boolean isLive) {
         if (isLimited) {
             isLimited = false;
             onRead(NONE, nowMs);
         }
         long unusedMs =
                 isOwnTopic && latestMs == NONE && followedMs == NONE ? IdleOperator.IDLE_AFTER_MS : Long.MAX_VALUE;
-        isIdle = isIdle || (nowMs - lastReadMs >= Math.min(unusedMs, config.idleAfterMs()) && isAtEnd.getAsBoolean());
-        passedMs = isIdle && config.isByWallClock() ? Math.max(0, nowMs - lastReadMs) : 0;
+        long quietMs = nowMs - (isLive && arrivedMs < startMs ? arrivedMs : lastReadMs);
+        isIdle = isIdle || (quietMs >= Math.min(unusedMs, config.idleAfterMs()) && isAtEnd.getAsBoolean());
+        passedMs = isIdle && config.isByWallClock() ? Math.max(0, quietMs) : 0;
     }
 
     /**

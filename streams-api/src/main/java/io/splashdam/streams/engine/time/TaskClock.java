@@ -10,7 +10,9 @@ import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,7 @@ public final class TaskClock {
     private final CombinedWatermark inputs = new CombinedWatermark();
     private final Map<String, List<JoinLimit>> joinLimits = new HashMap<>();
     private final List<IdleOperator> idleOperators = new ArrayList<>();
+    private final Map<String, TimerClock> timerClocks = new LinkedHashMap<>();
     private final SubTopology part;
     private final Sequencer sequencer;
     private final boolean usesWatermarks;
@@ -145,6 +148,9 @@ public final class TaskClock {
         this.usesWatermarks = boundMs >= 0;
         this.closesInSteps = plan.hasInputHolds(part.id());
         part.nodes().forEach(node -> clocks.put(node.name(), new EventClock(node.name(), usesWatermarks, isFuture)));
+        part.nodes().stream()
+                .filter(OperatorKind.TIMERS::is)
+                .forEach(node -> timerClocks.put(node.name(), new TimerClock(of(node.name()), plan.waitMs(part.id()))));
         if (!plan.isTimed(part.id())) {
             return;
         }
@@ -290,6 +296,15 @@ public final class TaskClock {
 
     public List<IdleOperator> idleOperators() {
         return idleOperators;
+    }
+
+    /** Requires a node with timers. */
+    public TimerClock timerClock(String node) {
+        return Objects.requireNonNull(timerClocks.get(node), node);
+    }
+
+    Collection<TimerClock> timerClocks() {
+        return timerClocks.values();
     }
 
     /** Returns true if a node has {@linkplain #addJoinLimit added a limit}. */

@@ -36,6 +36,10 @@ public enum OperatorKind {
     /** Ranks the rows of each group. Its first store has the results, and its second store all rows. */
     TOP_N,
     DEDUPLICATE,
+
+    /** Has state and timers for each key. Its stores are those of the state, the timers and the queue. */
+    TIMERS,
+
     SUPPRESS_BY_TIME,
     SUPPRESS_UNTIL_CLOSE,
     /** A part of a join of two streams. */

@@ -278,4 +278,8 @@ public final class ProcessorTopology {
     public boolean hasHeaders(String store) {
         return storeSpec(store).filter(spec -> spec.layout().hasHeaders()).isPresent();
     }
+
+    public boolean hasTimers() {
+        return subTopologies().stream().anyMatch(SubTopology::hasTimers);
+    }
 }

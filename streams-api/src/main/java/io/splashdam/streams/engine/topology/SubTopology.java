@@ -73,6 +73,10 @@ public record SubTopology(int id, List<TopologyNode> nodes, List<StoreSpec> stor
                 .toList();
     }
 
+    public boolean hasTimers() {
+        return nodes.stream().anyMatch(OperatorKind.TIMERS::is);
+    }
+
     /** Returns true if the records of a source reach one of the {@link #storesByKey}. */
     public boolean reachesStoreByKey(SourceNode source) {
         List<String> byKey = storesByKey();

@@ -29,6 +29,7 @@ import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.task.TaskOrder;
+import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.time.ReplayTimes;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -109,6 +110,7 @@ public final class SimulatedThread {
                 ExceptionHandlers.failing(),
                 Skips.NONE,
                 new ReplayTimes(),
+                new ApplicationClock(),
                 AppMetrics.unreported(false),
                 OffsetReset.EARLIEST,
                 CacheSize.fixed(application.cacheBytes()),

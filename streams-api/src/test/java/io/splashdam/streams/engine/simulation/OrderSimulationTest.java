@@ -72,6 +72,17 @@ class OrderSimulationTest {
     }
 
     @Test
+    void timersGiveTheResultsOfPlainLoops() {
+        run(Simulation.FIRST_SEED_OF_TIMERS, 8);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyTimersGiveTheResultsOfPlainLoops() {
+        run(Simulation.FIRST_SEED_OF_TIMERS, SOAK_SEEDS / 4);
+    }
+
+    @Test
     void undeclaredChainsLoseNoRecord() {
         run(Simulation.FIRST_SEED_OF_CHAINS, FEW_SEEDS);
     }

@@ -53,6 +53,9 @@ final class Simulation {
     /** The million seeds from this one have {@link RandomChains} with {@link OrderlyStops}. */
     static final long FIRST_SEED_OF_STOPS = 420_000_000;
 
+    /** The million seeds from this one have {@link RandomTimers}. */
+    static final long FIRST_SEED_OF_TIMERS = 430_000_000;
+
     /** The million seeds from this one are those of {@link RandomSwitch}. */
     static final long FIRST_SEED_OF_SWITCHES = 600_000_000;
 
@@ -117,6 +120,10 @@ final class Simulation {
         } else if (isAmong(seed, FIRST_SEED_WITH_INPUT_HOLDS)) {
             InputShape shape = InputShape.random(random, nowMs);
             scenario = scenarioWithInputHolds(clock, shape);
+            arrivesUnsorted = scenario.isLive() && !shape.isSorted();
+        } else if (isAmong(seed, FIRST_SEED_OF_TIMERS)) {
+            InputShape shape = InputShape.random(random, nowMs);
+            scenario = new RandomTimers(random, shape).scenario();
             arrivesUnsorted = scenario.isLive() && !shape.isSorted();
         } else if (seed >= FIRST_SEED_OF_DIAMONDS) {
             scenario = DiamondsTest.scenario(random, calls);

@@ -26,7 +26,7 @@ class CombinedWatermarkTest {
     }
 
     private long watermarkAt(long nowMs, boolean isAtEnd) {
-        partitions.forEach(partition -> partition.onWallClock(nowMs, () -> isAtEnd));
+        partitions.forEach(partition -> partition.onWallClock(nowMs, () -> isAtEnd, true));
         return combined.update().watermarkMs();
     }
 
@@ -99,5 +99,28 @@ class CombinedWatermarkTest {
         assertThatThrownBy(BOUND_5::thenByWallClock)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("idleAfter");
+    }
+
+    @Test
+    void theTimeOfAStopCountsFromTheLastArrival() {
+        Watermarks config = Watermarks.outOfOrderness(Duration.ZERO)
+                .idleAfter(Duration.ofSeconds(1))
+                .thenByWallClock();
+        var beforeStop = new PartitionWatermark(config, 100_000);
+        beforeStop.onArrival(100_000, 100_000);
+        beforeStop.onRead(100_000, 100_000);
+
+        var afterStop = new PartitionWatermark(config, 143_000);
+        afterStop.resume(100_000, beforeStop.arrivedMs());
+        afterStop.onWallClock(143_000, () -> false, true);
+        assertThat(afterStop.watermarkMs()).as("with an unread record").isEqualTo(100_000);
+
+        afterStop.onArrival(110_000, 143_000);
+        afterStop.onRead(110_000, 143_000);
+        afterStop.onWallClock(143_000, () -> true, false);
+        assertThat(afterStop.watermarkMs()).as("while a source is behind").isEqualTo(110_000);
+
+        afterStop.onWallClock(143_000, () -> true, true);
+        assertThat(afterStop.watermarkMs()).isEqualTo(143_000);
     }
 }

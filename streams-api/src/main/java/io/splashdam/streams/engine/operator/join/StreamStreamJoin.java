@@ -237,6 +237,7 @@ public final class StreamStreamJoin implements Operator {
      */
     @Override
     public boolean endInput() {
+        matches.onTime(Long.MAX_VALUE);
         long latestMs = others.latestStartMs();
         if (waiting == null) {
             return false;
@@ -251,6 +252,7 @@ public final class StreamStreamJoin implements Operator {
 
     @Override
     public void flush() {
+        matches.onTime(taskProgress.streamTimeMs());
         if (taskProgress.usesWatermarks()) {
             others.storeStreamTime();
         }
@@ -289,6 +291,9 @@ public final class StreamStreamJoin implements Operator {
         if (hasMatched) {
             matches.onMatch(in.key());
             return;
+        }
+        if (plan.isLeft()) {
+            matches.onWaiting(timestampMs + afterMs);
         }
         matches.onMiss(plan.isLeft(), in.key());
         if (plan.isOuter()) {

@@ -1,0 +1,251 @@
+package io.splashdam.pipeline.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.RunOptions;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.KGroupedStream;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.StreamJoined;
+import io.splashdam.streams.kstream.Timed;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the operators with timers on a broker, with default settings (ADR 228). The key of a record is its order. */
+@Timeout(120)
+class TimersIT {
+    private static final Serde<String> TEXT = Serdes.String();
+    private static final long HOUR_MS = 3_600_000;
+    private static final long DAY_MS = 24 * HOUR_MS;
+    private static final long FIRST_DAY_MS =
+            Instant.parse("2026-03-01T00:00:00Z").toEpochMilli();
+
+    private final Splashdam splashdam;
+    private final List<Event> written = new ArrayList<>();
+
+    private record Event(String topic, String key, long timeMs) {}
+
+    TimersIT(@TempDir Path temp) {
+        splashdam = Splashdam.open(temp);
+        splashdam.client().createTopic("orders", 4, Map.of("retention.ms", "-1"));
+        splashdam.client().createTopic("payments", 2, Map.of("retention.ms", "-1"));
+    }
+
+    @AfterEach
+    void close() {
+        splashdam.close();
+    }
+
+    /** Each night has more due timers than one step takes, and its newest record is in only one task. */
+    @ParameterizedTest
+    @ValueSource(strings = {"local", "packed"})
+    void unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculation(String exchange) throws Exception {
+        PipelineBuilder definition = unpaid(Duration.ofHours(6)).set("exchange", exchange);
+        Random random = new Random(1);
+        for (int day = 0; day < 3; day++) {
+            writeDay(day, random);
+            run(definition, new RunOptions());
+            assertThat(alerts()).as("day " + day).isEqualTo(query(FIRST_DAY_MS + (day + 1) * DAY_MS - 1));
+            if (day == 0) {
+                whileStopped(definition, pipeline -> pipeline.rescale(8));
+            }
+        }
+
+        whileStopped(definition, pipeline -> pipeline.recalculate(new RecalculateOptions().all()));
+        run(definition, new RunOptions().closeWindows());
+
+        assertThat(alerts()).isEqualTo(query(Long.MAX_VALUE));
+    }
+
+    @Test
+    void aServiceAlertsOnQuietInputButNotForAPaymentThatArrivedDuringItsStop() throws Exception {
+        PipelineBuilder definition = unpaid(Duration.ofSeconds(4));
+        long orderedMs = System.currentTimeMillis();
+        write(List.of(new Event("orders", "paid", orderedMs), new Event("orders", "unpaid", orderedMs + 1)));
+        run(definition, new RunOptions());
+        write(List.of(new Event("payments", "paid", orderedMs + 1_000)));
+        await().until(() -> System.currentTimeMillis() > orderedMs + 7_000);
+
+        run(definition, new RunOptions());
+        assertThat(alerts()).as("a run does not follow the wall clock").isEmpty();
+
+        try (Pipeline service = definition.build(Embedded.on(splashdam))) {
+            service.serve();
+            await().atMost(Duration.ofMinutes(1)).until(() -> !alerts().isEmpty());
+            assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        }
+        assertThat(alerts()).containsExactly("unpaid@" + (orderedMs + 4_001));
+    }
+
+    @Test
+    void anOverdueWallClockTimerWaitsForTheRecordsOfTheStop() throws Exception {
+        PipelineBuilder definition = pipeline(builder -> input(builder, "orders")
+                .process(
+                        Void.class,
+                        String.class,
+                        (value, order) -> {
+                            if (order.timer("remind") == null) {
+                                order.setWallClockTimer(
+                                        "remind", order.wallClockTime().plusSeconds(4));
+                            } else {
+                                order.cancelTimer("remind");
+                            }
+                        },
+                        (timer, order) -> order.emit(timer))
+                .to("alerts"));
+        write(List.of(new Event("orders", "cancelled", FIRST_DAY_MS), new Event("orders", "open", FIRST_DAY_MS)));
+        run(definition, new RunOptions());
+        long stoppedMs = System.currentTimeMillis();
+        write(List.of(new Event("orders", "cancelled", FIRST_DAY_MS + 1)));
+        await().until(() -> System.currentTimeMillis() > stoppedMs + 4_000);
+
+        try (Pipeline service = definition.build(Embedded.on(splashdam))) {
+            service.serve();
+            await().atMost(Duration.ofMinutes(1)).until(() -> !alerts().isEmpty());
+        }
+
+        assertThat(alerts()).singleElement().asString().startsWith("open@");
+    }
+
+    @Test
+    void aRecordBehindAFiredTimerIsReportedAsLate() throws Exception {
+        PipelineBuilder definition = unpaid(Duration.ofHours(1)).set("late.records.max.percent", 100);
+        write(List.of(new Event("orders", "a", FIRST_DAY_MS), new Event("orders", "b", FIRST_DAY_MS + 2 * HOUR_MS)));
+        run(definition, new RunOptions());
+        write(List.of(new Event("payments", "a", FIRST_DAY_MS + HOUR_MS)));
+
+        try (Pipeline pipeline = definition.build(Embedded.on(splashdam))) {
+            pipeline.run();
+            assertThat(pipeline.app("watch").droppedRecords())
+                    .singleElement()
+                    .asString()
+                    .contains("after a result that they could have changed", "topic payments");
+        }
+    }
+
+    @Test
+    void aJoinWhoseRecordsOnlyWaitDoesNotWarn() throws Exception {
+        PipelineBuilder definition = pipeline(builder -> builder.stream("orders", Consumed.with(TEXT, TEXT))
+                .leftJoin(
+                        builder.stream("payments", Consumed.with(TEXT, TEXT)),
+                        (order, payment) -> order,
+                        JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofHours(1)),
+                        StreamJoined.with(TEXT, TEXT, TEXT))
+                .to("alerts", Produced.with(TEXT, TEXT)));
+        write(List.of(new Event("orders", "a", FIRST_DAY_MS), new Event("payments", "b", FIRST_DAY_MS)));
+        assertThat(warnings(run(definition, new RunOptions()))).isEmpty();
+
+        write(List.of(new Event("orders", "c", FIRST_DAY_MS + 1), new Event("payments", "d", FIRST_DAY_MS + 1)));
+        assertThat(warnings(run(definition, new RunOptions().closeWindows())))
+                .singleElement()
+                .asString()
+                .startsWith("has matched nothing");
+    }
+
+    private static Stream<String> warnings(PipelineSummary summary) {
+        return summary.steps().stream().map(PipelineSummary.Step::warning).filter(text -> !text.isEmpty());
+    }
+
+    private static PipelineBuilder unpaid(Duration within) {
+        return pipeline(builder -> input(builder, "orders")
+                .notFollowedBy(input(builder, "payments"), within, Timed.as("unpaid"))
+                .to("alerts"));
+    }
+
+    private static PipelineBuilder pipeline(Consumer<StreamsBuilder> topology) {
+        return Pipeline.builder("shop").topic("alerts", 1).application("watch", topology::accept);
+    }
+
+    private static KGroupedStream<String, String> input(StreamsBuilder builder, String topic) {
+        return builder.stream(topic, Consumed.with(TEXT, TEXT)).groupByKey();
+    }
+
+    /** Writes the orders of a day, and the payments that fall on that day. They belong to orders of this day or the one before. */
+    private void writeDay(int day, Random random) {
+        long startMs = FIRST_DAY_MS + day * DAY_MS;
+        List<Event> events = new ArrayList<>();
+        for (int i = 0; i < 6_000; i++) {
+            events.add(new Event("orders", "o" + random.nextInt(5_000), startMs + random.nextInt(20 * 60) * 60_000L));
+            events.add(new Event("payments", "o" + random.nextInt(5_000), startMs + random.nextInt(20 * 60) * 60_000L));
+        }
+        events.add(new Event("orders", "last", startMs + DAY_MS - 1));
+        Collections.shuffle(events, random);
+        write(events);
+    }
+
+    private List<String> query(long nowMs) {
+        Map<String, List<Event>> payments = written.stream()
+                .filter(each -> each.topic.equals("payments"))
+                .collect(Collectors.groupingBy(Event::key));
+        return written.stream()
+                .filter(order -> order.topic.equals("orders") && order.timeMs + 6 * HOUR_MS < nowMs)
+                .filter(order -> payments.getOrDefault(order.key, List.of()).stream()
+                        .noneMatch(paid -> paid.timeMs >= order.timeMs && paid.timeMs <= order.timeMs + 6 * HOUR_MS))
+                .map(order -> order.key + "@" + (order.timeMs + 6 * HOUR_MS))
+                .sorted()
+                .toList();
+    }
+
+    private void write(List<Event> events) {
+        try (var orders = TopicWriter.of(splashdam, "orders", TEXT, TEXT);
+                var payments = TopicWriter.of(splashdam, "payments", TEXT, TEXT)) {
+            for (Event event : events) {
+                var unused = (event.topic.equals("orders") ? orders : payments).write(event.key, "v", event.timeMs);
+            }
+        }
+        written.addAll(events);
+    }
+
+    private PipelineSummary run(PipelineBuilder definition, RunOptions options) throws InterruptedException {
+        try (Pipeline pipeline = definition.build(Embedded.on(splashdam))) {
+            PipelineSummary summary = pipeline.run(options);
+            assertThat(pipeline.app("watch").droppedRecords()).isEmpty();
+            return summary;
+        }
+    }
+
+    private void whileStopped(PipelineBuilder definition, Consumer<Pipeline> command) {
+        try (Pipeline pipeline = definition.build(Embedded.on(splashdam))) {
+            command.accept(pipeline);
+        }
+    }
+
+    private List<String> alerts() {
+        List<String> alerts = new ArrayList<>();
+        try (var reader = TopicReader.of(splashdam, "alerts", TEXT, TEXT)) {
+            while (!reader.isAtEnd()) {
+                reader.poll(Duration.ZERO).forEach(alert -> alerts.add(alert.key() + "@" + alert.timestamp()));
+            }
+        }
+        Collections.sort(alerts);
+        return alerts;
+    }
+}

@@ -1,0 +1,129 @@
+package io.splashdam.streams.engine.dsl;
+
+import io.splashdam.state.StoreSpec;
+import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.operator.OperatorFactory;
+import io.splashdam.streams.engine.operator.PassThrough;
+import io.splashdam.streams.engine.timer.KeyFunction;
+import io.splashdam.streams.engine.timer.KeyTimers;
+import io.splashdam.streams.engine.timer.MissingFollowers;
+import io.splashdam.streams.engine.timer.Silence;
+import io.splashdam.streams.engine.timer.TimerOperator;
+import io.splashdam.streams.engine.timer.TimerOperator.Config;
+import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.Profile;
+import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KeyContext;
+import io.splashdam.streams.kstream.Timed;
+import io.splashdam.streams.kstream.internals.Arguments;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.jspecify.annotations.Nullable;
+
+/** Adds an operator with state and timers to the graph. Owned by the thread that builds the topology. */
+// Operators work on objects. The types are those that the user's functions declare.
+@SuppressWarnings("unchecked")
+final class DslTimers<K, V> {
+    /** Keeps sums of times from overflowing. */
+    private static final long MAX_DURATION_MS = Long.MAX_VALUE / 8;
+
+    private final DslGroupedStream<K, V> input;
+    private final Graph graph;
+    private final long graceMs;
+    private final String name;
+
+    private record UserFunction(
+            BiConsumer<Object, KeyContext<Object, Object, Object>> ofRecords,
+            BiConsumer<String, KeyContext<Object, Object, Object>> ofTimers)
+            implements KeyFunction {
+        @Override
+        public void onRecord(Field value, KeyContext<Object, Object, Object> key) {
+            ofRecords.accept(value.get(), key);
+        }
+
+        @Override
+        public void onTimer(String name, KeyContext<Object, Object, Object> key) {
+            ofTimers.accept(name, key);
+        }
+    }
+
+    DslTimers(DslGroupedStream<K, V> input, String method, Timed timed) {
+        Profile.expectSplashdam(method);
+        this.input = input;
+        this.graph = input.graph();
+        this.graceMs = Math.min(timed.graceMs(), MAX_DURATION_MS);
+        this.name = graph.name(timed.named(), "KSTREAM-TIMERS-");
+    }
+
+    <S, R> KStream<K, R> process(Class<S> state, Class<R> result, BiConsumer<?, ?> onRecord, BiConsumer<?, ?> onTimer) {
+        var function = new UserFunction(
+                (BiConsumer<Object, KeyContext<Object, Object, Object>>)
+                        Objects.requireNonNull(onRecord, "onRecord cannot be null"),
+                (BiConsumer<String, KeyContext<Object, Object, Object>>)
+                        Objects.requireNonNull(onTimer, "onTimer cannot be null"));
+        add(input, new Config(name, graceMs, false), Consumed.of(state).valueSerde(), context -> function);
+        return results(Consumed.of(result).valueSerde());
+    }
+
+    KStream<K, V> silentFor(Duration duration) {
+        var function = new Silence(durationMs(duration, "duration"));
+        add(input, new Config(name, graceMs, false), input.valueSerde(), context -> function);
+        return results(input.valueSerde());
+    }
+
+    /** The followers lose their values and are merged with the input, so both need only one repartitioning and one serde. */
+    KStream<K, V> notFollowedBy(DslGroupedStream<K, ?> followers, Duration within) {
+        long withinMs = durationMs(within, "within");
+        graph.addProcessor(name + "-events", input.node(), MissingFollowers.ofEvents());
+        graph.addProcessor(name + "-followers", followers.node(), MissingFollowers.ofFollowers());
+        graph.add(new ProcessorNode(
+                name + "-both", List.of(name + "-events", name + "-followers"), PassThrough.factory(), List.of()));
+        var config = new Config(name, graceMs, true);
+        add(
+                input.mergedWith(followers, name + "-both"),
+                config,
+                Serdes.ByteArray(),
+                context -> new MissingFollowers(withinMs, context.storeValueCodec(config.queueStore())));
+        return results(input.valueSerde());
+    }
+
+    private static long durationMs(Duration duration, String parameter) {
+        return Math.min(Arguments.nonNegativeMs(duration, parameter), MAX_DURATION_MS);
+    }
+
+    private void add(
+            DslGroupedStream<K, V> grouped,
+            Config config,
+            @Nullable Serde<?> states,
+            Function<OperatorContext, KeyFunction> function) {
+        Serde<K> keys = grouped.keySerde();
+        String parent = grouped.parent(name, keys);
+        addStore(config.stateStore(), new StoreSerdes(keys, states));
+        addStore(config.timerStore(), new StoreSerdes(keys, new KeyTimers.StoreSerde()));
+        addStore(
+                config.queueStore(),
+                StoreSerdes.ofBuffer(keys, grouped.valueSerde()).withKeyLayout(TimerOperator.QUEUE_KEYS));
+        OperatorFactory operator = context -> new TimerOperator(context, config, function.apply(context));
+        List<String> stores = List.of(config.stateStore(), config.timerStore(), config.queueStore());
+        graph.add(new ProcessorNode(name, List.of(parent), operator.as(OperatorKind.TIMERS), stores));
+        graph.needsTransactions = true;
+    }
+
+    private void addStore(String store, StoreSerdes serdes) {
+        graph.builder().addStore(new StoreSpec(store, ValueLayout.PLAIN, true), serdes.withWindows("", graceMs));
+    }
+
+    private <R> KStream<K, R> results(@Nullable Serde<R> values) {
+        return new DslStream<>(graph, name, input.keySerde(), values, false);
+    }
+}

@@ -1,0 +1,125 @@
+package io.splashdam.streams.engine.timer;
+
+import io.splashdam.state.StateCursor;
+import io.splashdam.state.store.RawStore;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the entries of a store that wait for one clock, in the order of their times. An entry is a record, or stands for the first timer of a key.
+ * Only the keys of the first entries are on the heap, so that most calls need no range query.
+ *
+ * <pre>
+ *   clock:1  time:8  number:8  key   ─►   the record, or nothing          the number of a timer is -1, so it follows the records of its time
+ * </pre>
+ *
+ * <p>Owned by the task's thread.
+ */
+final class DueQueue {
+    static final long NEVER = Long.MAX_VALUE;
+    static final long OF_TIMER = -1;
+    static final int KEY_AT = 1 + 2 * Long.BYTES;
+
+    private static final int PAGE_ENTRIES = 4_096;
+    private static final int MAX_LOADED_ENTRIES = 4 * PAGE_ENTRIES;
+
+    private final RawStore store;
+    private final byte prefix;
+    private final byte[] end;
+
+    /** All entries before {@link #unloaded}. */
+    private final NavigableSet<byte[]> loaded = new TreeSet<>(Arrays::compareUnsigned);
+
+    private byte[] unloaded;
+
+    DueQueue(RawStore store, int prefix) {
+        this.store = store;
+        this.prefix = (byte) prefix;
+        this.unloaded = new byte[] {this.prefix};
+        this.end = new byte[] {(byte) (prefix + 1)};
+    }
+
+    byte[] entry(long timeMs, long number, byte[] key) {
+        return ByteBuffer.allocate(KEY_AT + key.length)
+                .put(prefix)
+                .putLong(timeMs)
+                .putLong(number)
+                .put(key)
+                .array();
+    }
+
+    static long timeMs(byte[] entry) {
+        return ByteBuffer.wrap(entry).getLong(1);
+    }
+
+    static boolean isTimer(byte[] entry) {
+        return ByteBuffer.wrap(entry).getLong(1 + Long.BYTES) == OF_TIMER;
+    }
+
+    static byte[] key(byte[] entry) {
+        return Arrays.copyOfRange(entry, KEY_AT, entry.length);
+    }
+
+    void put(byte[] entry, byte[] value) {
+        store.put(entry, value);
+        if (Arrays.compareUnsigned(entry, unloaded) < 0 && loaded.add(entry) && loaded.size() > MAX_LOADED_ENTRIES) {
+            unloaded = Objects.requireNonNull(loaded.pollLast());
+        }
+    }
+
+    byte[] value(byte[] entry) {
+        return Objects.requireNonNull(store.get(entry));
+    }
+
+    void delete(byte[] entry) {
+        store.delete(entry);
+        if (Arrays.compareUnsigned(entry, unloaded) < 0) {
+            loaded.remove(entry);
+        }
+    }
+
+    /** Returns the first entry, or null if there is none. */
+    byte @Nullable [] first() {
+        while (loaded.isEmpty() && !Arrays.equals(unloaded, end)) {
+            loadPage();
+        }
+        return loaded.isEmpty() ? null : loaded.first();
+    }
+
+    /** Returns the time of the first entry, or {@link #NEVER}. */
+    long firstMs() {
+        byte[] first = first();
+        return first == null ? NEVER : timeMs(first);
+    }
+
+    private void loadPage() {
+        byte[] endOfPage = Objects.requireNonNull(store.reader().endOfPage(unloaded, end, PAGE_ENTRIES));
+        try (StateCursor cursor = store.range(unloaded, endOfPage)) {
+            while (cursor.next()) {
+                if (loaded.size() == PAGE_ENTRIES) {
+                    unloaded = cursor.key();
+                    return;
+                }
+                loaded.add(cursor.key());
+            }
+        }
+        unloaded = endOfPage;
+    }
+
+    /** Returns the time of the last entry, or -1 if there is none. */
+    long lastMs() {
+        try (StateCursor cursor = store.reverseRange(new byte[] {prefix}, end)) {
+            return cursor.next() ? timeMs(cursor.key()) : -1;
+        }
+    }
+
+    /** Returns the first entries, as far as they are on the heap. */
+    Iterable<byte[]> firstEntries() {
+        return first() == null ? List.of() : loaded;
+    }
+}

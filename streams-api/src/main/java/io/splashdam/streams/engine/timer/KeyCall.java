@@ -1,0 +1,112 @@
+package io.splashdam.streams.engine.timer;
+
+import io.splashdam.streams.engine.operator.Output;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.timer.KeyTimers.Clock;
+import io.splashdam.streams.engine.timer.KeyTimers.Timer;
+import io.splashdam.streams.kstream.KeyContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Collects what one call of a {@link KeyFunction} does, so that a call that fails changes nothing. Owned by the task's thread. */
+final class KeyCall implements KeyContext<Object, Object, Object> {
+    /** Keeps sums of times from overflowing. */
+    private static final Instant LAST_TIME = Instant.ofEpochMilli(Long.MAX_VALUE / 4);
+
+    private final KeyStores stores;
+    private final byte[] keyBytes;
+    private final Row row;
+    private final long nowMs;
+    private final KeyTimers storedTimers;
+    private final List<Object> results = new ArrayList<>();
+
+    private KeyTimers timers;
+    private boolean usesState;
+    private @Nullable Object state;
+
+    /** @param row gives the results their key, timestamp and headers */
+    KeyCall(KeyStores stores, byte[] keyBytes, Row row, long nowMs) {
+        this.stores = stores;
+        this.keyBytes = keyBytes;
+        this.row = row;
+        this.nowMs = nowMs;
+        this.storedTimers = stores.timers(keyBytes);
+        this.timers = storedTimers;
+    }
+
+    /** Stores the state and the timers, and then forwards the results. */
+    void apply(Output output) {
+        if (usesState) {
+            stores.setState(keyBytes, state);
+        }
+        stores.replaceTimers(keyBytes, storedTimers, timers);
+        for (Object result : results) {
+            output.forward(row.withValue(result));
+        }
+    }
+
+    @Override
+    public Object key() {
+        return Objects.requireNonNull(row.key().get());
+    }
+
+    @Override
+    public Instant eventTime() {
+        return Instant.ofEpochMilli(row.timestampMs());
+    }
+
+    @Override
+    public Instant wallClockTime() {
+        return Instant.ofEpochMilli(nowMs);
+    }
+
+    @Override
+    public @Nullable Object state() {
+        if (!usesState) {
+            setState(stores.state(keyBytes));
+        }
+        return state;
+    }
+
+    @Override
+    public void setState(@Nullable Object next) {
+        usesState = true;
+        state = next;
+    }
+
+    @Override
+    public void emit(Object result) {
+        results.add(Objects.requireNonNull(result, "result cannot be null"));
+    }
+
+    @Override
+    public void setTimer(String name, Instant time) {
+        set(name, Clock.EVENT_TIME, time, row.timestampMs());
+    }
+
+    @Override
+    public void setWallClockTimer(String name, Instant time) {
+        set(name, Clock.WALL_CLOCK, time, nowMs + 1);
+    }
+
+    private void set(String name, Clock clock, Instant time, long earliestMs) {
+        Objects.requireNonNull(name, "name cannot be null");
+        Instant limited = Objects.requireNonNull(time, "time cannot be null").isAfter(LAST_TIME) ? LAST_TIME : time;
+        long timeMs = limited.isBefore(Instant.EPOCH) ? earliestMs : Math.max(earliestMs, limited.toEpochMilli());
+        timers = timers.with(new Timer(name, clock, Instant.ofEpochMilli(timeMs)));
+    }
+
+    @Override
+    public @Nullable Instant timer(String name) {
+        Timer timer = timers.find(name);
+        return timer == null ? null : timer.time();
+    }
+
+    @Override
+    public void cancelTimer(String name) {
+        timers = timers.without(name);
+    }
+}

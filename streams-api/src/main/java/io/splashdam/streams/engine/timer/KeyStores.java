@@ -1,0 +1,96 @@
+package io.splashdam.streams.engine.timer;
+
+import io.splashdam.state.ByteSink;
+import io.splashdam.state.StateCursor;
+import io.splashdam.state.store.RawStore;
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.timer.KeyTimers.Clock;
+import io.splashdam.streams.engine.timer.KeyTimers.Timer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the states and timers of the keys, and keeps the queues in step with the timers. Owned by the task's thread. */
+final class KeyStores {
+    private static final byte[] NO_VALUE = {};
+
+    final Codec<?> keys;
+    final DueQueue byEventTime;
+    final DueQueue byWallClock;
+
+    private final RawStore states;
+    private final RawStore timers;
+    private final Codec<?> stateCodec;
+    private final ByteSink buffer = new ByteSink(256);
+
+    KeyStores(OperatorContext context, TimerOperator.Config config) {
+        this.states = context.store(config.stateStore());
+        this.timers = context.store(config.timerStore());
+        this.keys = context.storeKeyCodec(config.stateStore());
+        this.stateCodec = context.storeValueCodec(config.stateStore());
+        this.byEventTime = new DueQueue(context.store(config.queueStore()), 0);
+        this.byWallClock = new DueQueue(context.store(config.queueStore()), 1);
+    }
+
+    @Nullable
+    Object state(byte[] key) {
+        return Field.of(states.get(key), stateCodec).get();
+    }
+
+    void setState(byte[] key, @Nullable Object state) {
+        byte[] bytes = state == null ? null : Field.of(state).toArray(stateCodec, buffer);
+        if (Arrays.equals(bytes, states.get(key))) {
+            return;
+        }
+        if (bytes == null) {
+            states.delete(key);
+        } else {
+            states.put(key, bytes);
+        }
+    }
+
+    KeyTimers timers(byte[] key) {
+        return KeyTimers.of(timers.get(key));
+    }
+
+    /** Returns the time of the last queued record or event-time timer, or -1. Reads all timers, because the queue has only the first of each key. */
+    long lastEventTimeMs() {
+        long lastMs = byEventTime.lastMs();
+        try (StateCursor cursor = timers.all()) {
+            while (cursor.next()) {
+                for (Timer timer : KeyTimers.of(cursor.value()).timers()) {
+                    lastMs = timer.clock() == Clock.EVENT_TIME
+                            ? Math.max(lastMs, timer.time().toEpochMilli())
+                            : lastMs;
+                }
+            }
+        }
+        return lastMs;
+    }
+
+    void replaceTimers(byte[] key, KeyTimers before, KeyTimers after) {
+        if (after.equals(before)) {
+            return;
+        }
+        if (after.timers().isEmpty()) {
+            timers.delete(key);
+        } else {
+            timers.put(key, after.toBytes());
+        }
+        move(key, byEventTime, before.first(Clock.EVENT_TIME), after.first(Clock.EVENT_TIME));
+        move(key, byWallClock, before.first(Clock.WALL_CLOCK), after.first(Clock.WALL_CLOCK));
+    }
+
+    private static void move(byte[] key, DueQueue queue, @Nullable Timer before, @Nullable Timer after) {
+        if (before != null && after != null && before.time().equals(after.time())) {
+            return;
+        }
+        if (before != null) {
+            queue.delete(queue.entry(before.time().toEpochMilli(), DueQueue.OF_TIMER, key));
+        }
+        if (after != null) {
+            queue.put(queue.entry(after.time().toEpochMilli(), DueQueue.OF_TIMER, key), NO_VALUE);
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.splashdam.streams.engine.timer;
+
+import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.kstream.KeyContext;
+import java.time.Instant;
+import java.util.Objects;
+
+/** Implements {@code silentFor}. The state of a key is its last value. */
+public record Silence(long durationMs) implements KeyFunction {
+    private static final String TIMER = "silence";
+
+    @Override
+    public void onRecord(Field value, KeyContext<Object, Object, Object> key) {
+        Instant end = key.eventTime().plusMillis(durationMs);
+        Instant pending = key.timer(TIMER);
+        // A late record is not the last one.
+        if (pending == null || !end.isBefore(pending)) {
+            key.setState(value.get());
+            key.setTimer(TIMER, end);
+        }
+    }
+
+    @Override
+    public void onTimer(String name, KeyContext<Object, Object, Object> key) {
+        key.emit(Objects.requireNonNull(key.state()));
+        key.setState(null);
+    }
+}

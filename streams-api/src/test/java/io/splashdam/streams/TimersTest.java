@@ -1,0 +1,201 @@
+package io.splashdam.streams;
+
+import static java.time.Duration.ofMinutes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.splashdam.streams.engine.timer.KeyTimers;
+import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KGroupedStream;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.Timed;
+import io.splashdam.streams.test.TestRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the operators with timers in the test driver, whose clock the test advances. */
+class TimersTest {
+    private static final Serde<String> TEXT = Serdes.String();
+    private static final Instant NOON = Instant.parse("2026-03-02T12:00:00Z");
+
+    private final StreamsBuilder builder = new StreamsBuilder();
+    private final Properties settings = new Properties();
+    private TopologyTestDriver driver;
+    private TestOutputTopic<String, String> out;
+
+    record Basket(List<String> items) {}
+
+    @AfterEach
+    void close() {
+        driver.close();
+    }
+
+    @Test
+    void anEventWithoutAFollowerIsForwardedWhenTheClockPassesItsDeadline() {
+        start(input("orders").notFollowedBy(input("payments"), ofMinutes(30)));
+        pipe("orders", "paid", 0);
+        pipe("orders", "unpaid", 0);
+        pipe("payments", "paid", 0);
+
+        driver.advanceWallClockTime(ofMinutes(30));
+        assertThat(out.isEmpty()).isTrue();
+
+        driver.advanceWallClockTime(Duration.ofMillis(1));
+        assertThat(out.readRecordsToList())
+                .extracting(TestRecord::key, TestRecord::value, TestRecord::getRecordTime)
+                .containsExactly(tuple("unpaid", "at 0", at(30)));
+    }
+
+    @Test
+    void aFollowerCountsAtBothEndsOfTheDurationAndInAnyOrder() {
+        start(input("orders").notFollowedBy(input("payments"), ofMinutes(30), Timed.as("unpaid")));
+        pipe("payments", "early", 0);
+        pipe("payments", "same time", 1);
+        pipe("orders", "same time", 1);
+        pipe("orders", "early", 1);
+        pipe("orders", "at the end", 1);
+        pipe("orders", "too late", 1);
+        pipe("payments", "overtaken", 20);
+        pipe("orders", "overtaken", 10);
+        pipe("payments", "at the end", 31);
+        pipe("payments", "too late", 32);
+
+        driver.advanceWallClockTime(ofMinutes(100));
+
+        assertThat(out.readRecordsToList()).extracting(TestRecord::key).containsExactly("early", "too late");
+        try (var left = driver.getKeyValueStore("unpaid-state").all()) {
+            assertThat(left).isExhausted();
+        }
+    }
+
+    @Test
+    void eachSilenceIsReportedOnceWithTheLastRecord() {
+        start(input("beats").silentFor(ofMinutes(5)));
+        for (int minute : new int[] {0, 5, 11, 13, 12}) {
+            pipe("beats", "pump", minute);
+        }
+
+        driver.advanceWallClockTime(ofMinutes(60));
+
+        assertThat(out.readRecordsToList())
+                .extracting(TestRecord::value, TestRecord::getRecordTime)
+                .containsExactly(tuple("at 5", at(10)), tuple("at 13", at(18)));
+    }
+
+    @Test
+    void recordsWithinTheGracePeriodAreSortedAndAMutableStateIsKept() {
+        start(input("items")
+                .process(
+                        Basket.class,
+                        String.class,
+                        (item, user) -> {
+                            if (user.state() == null) {
+                                user.setState(new Basket(new ArrayList<>()));
+                            }
+                            user.state().items().add(item);
+                            user.setTimer("abandoned", user.eventTime().plus(ofMinutes(10)));
+                        },
+                        (timer, user) -> user.emit(timer + " " + user.state().items()),
+                        Timed.as("baskets").withGrace(ofMinutes(3))));
+        for (int minute : new int[] {3, 1, 2}) {
+            pipe("items", "ann", minute);
+        }
+
+        driver.advanceWallClockTime(ofMinutes(5));
+        assertThat(driver.<String, KeyTimers>getKeyValueStore("baskets-timers")
+                        .get("ann")
+                        .timers())
+                .containsExactly(new KeyTimers.Timer("abandoned", KeyTimers.Clock.EVENT_TIME, at(13)));
+
+        driver.advanceWallClockTime(ofMinutes(9));
+        assertThat(out.readValuesToList()).containsExactly("abandoned [at 1, at 2, at 3]");
+    }
+
+    @Test
+    void wallClockTimersIgnoreEventTimeAndCanBeRepeatedAndCancelled() {
+        start(input("jobs")
+                .process(
+                        Void.class,
+                        String.class,
+                        (value, job) -> {
+                            if (job.timer("remind") == null) {
+                                job.setWallClockTimer(
+                                        "remind", job.wallClockTime().plus(ofMinutes(1)));
+                            } else {
+                                job.cancelTimer("remind");
+                            }
+                        },
+                        (timer, job) -> {
+                            job.emit(job.key());
+                            job.setWallClockTimer(timer, job.wallClockTime().plus(ofMinutes(1)));
+                        }));
+        pipe("jobs", "open", 0);
+        pipe("jobs", "done", 0);
+        pipe("jobs", "done", 1_000);
+        assertThat(out.isEmpty()).isTrue();
+
+        driver.advanceWallClockTime(ofMinutes(1));
+        driver.advanceWallClockTime(ofMinutes(1));
+
+        assertThat(out.readValuesToList()).containsExactly("open", "open");
+    }
+
+    @Test
+    void aCallThatFailsChangesNothing() {
+        settings.put(
+                StreamsConfig.PROCESSING_EXCEPTION_HANDLER_CLASS_CONFIG,
+                LogAndContinueProcessingExceptionHandler.class);
+        start(input("in")
+                .process(
+                        String.class,
+                        String.class,
+                        (value, key) -> {
+                            key.emit(key.state() + ", " + value);
+                            key.setState(value);
+                            key.setTimer(value, key.eventTime());
+                            if (value.equals("at 1")) {
+                                throw new IllegalStateException("a record fails");
+                            }
+                        },
+                        (timer, key) -> {
+                            key.emit("timer " + timer);
+                            if (timer.equals("at 0")) {
+                                throw new IllegalStateException("a timer fails");
+                            }
+                        },
+                        Timed.as(null).withGrace(ofMinutes(10))));
+        for (int minute = 0; minute < 3; minute++) {
+            pipe("in", "key", minute);
+        }
+
+        driver.advanceWallClockTime(ofMinutes(20));
+
+        assertThat(out.readValuesToList()).containsExactly("null, at 0", "at 0, at 2", "timer at 2");
+    }
+
+    private KGroupedStream<String, String> input(String topic) {
+        return builder.stream(topic, Consumed.with(TEXT, TEXT)).groupByKey();
+    }
+
+    private void start(KStream<String, String> results) {
+        results.to("out");
+        driver = new TopologyTestDriver(builder.build(), settings);
+        out = driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer());
+    }
+
+    private void pipe(String topic, String key, int minute) {
+        driver.createInputTopic(topic, TEXT.serializer(), TEXT.serializer()).pipeInput(key, "at " + minute, at(minute));
+    }
+
+    private static Instant at(int minute) {
+        return NOON.plus(ofMinutes(minute));
+    }
+}
