@@ -267,6 +267,36 @@ class ReplayedJoinsIT {
         assertThat(results()).isEqualTo(expected);
     }
 
+    /** A service never reaches the end of its input, and its producers continue while it is stopped. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void replayRepeatsTheJoinsOfAServiceWhoseProducersContinue(int starts) throws Exception {
+        rowOrigin = "producer";
+        orderOrigin = "producer";
+        PipelineBuilder definition = prices("direct");
+        for (int start = 1; start <= starts; start++) {
+            try (var pipeline = definition.build(Embedded.on(log))) {
+                pipeline.serve();
+                awaitCaughtUp(pipeline);
+                shops("a live" + start);
+                awaitCaughtUp(pipeline);
+                orders("live" + start + " a " + start);
+                awaitCaughtUp(pipeline);
+            }
+            shops("a stopped" + start);
+            orders("stopped" + start + " a " + start);
+        }
+        Map<String, String> expected = new HashMap<>(results());
+        // The waiting order precedes the waiting row, whose timestamp is later.
+        expected.put("stopped" + starts, "live" + starts);
+        assertThat(expected).hasSize(2 * starts);
+
+        recalculate(definition);
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
     void rateThatArrivesOneRunAfterItsOrderIsLate(boolean isVersioned, boolean recalculates) throws Exception {

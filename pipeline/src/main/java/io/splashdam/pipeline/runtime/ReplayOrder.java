@@ -54,9 +54,6 @@ final class ReplayOrder {
     /** True if the applications of this run order their inputs by the boundaries. */
     private boolean isApplied;
 
-    /** True if this start has recorded no boundary, because it continues the order of a run that was stopped. */
-    private boolean isContinued;
-
     /** @param running the applications that get the times, and then fetch records */
     ReplayOrder(PartGraph parts, InputKinds kinds, LogClient logClient, List<ManagedApplication> running) {
         this.parts = parts;
@@ -102,8 +99,9 @@ final class ReplayOrder {
             long earlierMs = newestRowMs(copiedBeforeMs, processed);
             boolean hasNewRows = hasNewRecords(rows, processed);
             boolean rowsComeAlone = runsNow && !hasNewRecords(events, processed);
-            isContinued = !rowsComeAlone && continuesStoppedRun(processed);
-            if (!isContinued && (hasNewRows || earlierMs > lastMs())) {
+            if (!rowsComeAlone && continuesStoppedRun(processed)) {
+                addLiveEvents(earlierMs);
+            } else if (hasNewRows || earlierMs > lastMs()) {
                 addBoundary(earlierMs, rowsComeAlone, processed);
             }
             // Events that share a boundary lose their order in time, so a run applies the boundaries only if it needs
@@ -169,9 +167,7 @@ final class ReplayOrder {
         boolean getsRowsWithTimestamps = hasRowsOfProducers() || !(isEnding || kinds.movesLiveRows());
         for (Input input : events) {
             boolean isNeeded = getsRowsWithTimestamps && kinds.paths.hasEventTimes(input.topic());
-            if (!isContinued || boundaries.live(input) == null) {
-                boundaries.setLive(input, isNeeded ? ends(input) : List.of());
-            }
+            boundaries.setLive(input, isNeeded ? ends(input) : List.of());
         }
         boundaries.write();
     }
@@ -219,14 +215,7 @@ final class ReplayOrder {
         if (rowsMs == 0 && moved.isEmpty()) {
             return;
         }
-        if (earlierMs > lastMs()) {
-            for (Input input : events) {
-                List<Long> live = boundaries.live(input);
-                if (live != null) {
-                    boundaries.add(input, Rule.AS_WRITTEN, earlierMs, live);
-                }
-            }
-        }
+        addLiveEvents(earlierMs);
         long eventsMs = Math.max(rowsMs, needsEventTimes ? NONE : copiedMs()) + 1;
         for (Input input : rows) {
             long timeMs = rowsMs + (kinds.canMoveInTime(input.topic()) ? kinds.delayMs(input.topic()) : 0);
@@ -248,12 +237,29 @@ final class ReplayOrder {
         }
     }
 
+    /** Lets the events that have arrived since the last start follow the rows that were written before them, up to a time. */
+    private void addLiveEvents(long rowsMs) {
+        for (Input input : rowsMs > lastMs() ? events : List.<Input>of()) {
+            List<Long> live = boundaries.live(input);
+            if (live != null && boundaries.of(input).stream().allMatch(earlier -> earlier.timeMs() < rowsMs)) {
+                boundaries.add(input, Rule.AS_WRITTEN, rowsMs, live);
+            }
+        }
+    }
+
     /** Returns the time of the last boundary. */
     private long lastMs() {
         return inputs.stream()
-                .flatMap(input -> boundaries.of(input).stream())
+                .flatMap(input -> boundariesOf(input).stream())
                 .mapToLong(Boundary::timeMs)
                 .reduce(NONE, Math::max);
+    }
+
+    /** Leaves out the ranges of {@link #addLiveEvents}, because the records before them may not have been processed. */
+    private List<Boundary> boundariesOf(Input input) {
+        return boundaries.of(input).stream()
+                .filter(each -> each.rule() != Rule.AS_WRITTEN)
+                .toList();
     }
 
     /** Returns the greatest logical time of the earlier rows. Those of producers and running plugins have kept their timestamps. */
@@ -293,7 +299,7 @@ final class ReplayOrder {
     }
 
     private List<Long> lastStarts(Input input) {
-        List<Boundary> all = boundaries.of(input);
+        List<Boundary> all = boundariesOf(input);
         return IntStream.range(0, input.isDerived() ? 1 : logClient.partitionCount(input.topic()))
                 .mapToObj(number -> all.isEmpty() ? 0 : all.get(all.size() - 1).start(number))
                 .toList();
