@@ -26,7 +26,7 @@ public record PipelinePlan(
      *
      * @param threads {@code num.stream.threads}
      * @param workingThreads how many of these threads get work, if the instance runs alone
-     * @param findings the planner's warnings
+     * @param findings the planner's warnings, and the rescale with which a start with more threads begins
      * @param text all this in several lines
      */
     public record Tasks(

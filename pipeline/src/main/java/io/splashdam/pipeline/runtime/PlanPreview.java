@@ -12,6 +12,7 @@ import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.errors.StreamsException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,8 +21,10 @@ import java.util.stream.Stream;
 final class PlanPreview {
     private PlanPreview() {}
 
-    static PipelinePlan of(PartGraph parts, List<StartPreview> previews) {
-        List<Tasks> tasks = previews.stream().map(PlanPreview::tasks).toList();
+    static PipelinePlan of(PipelineInstance instance, List<StartPreview> previews) {
+        PartGraph parts = instance.definition().graph();
+        List<Tasks> tasks =
+                previews.stream().map(preview -> tasks(instance, preview)).toList();
         List<State> states = previews.stream().flatMap(PlanPreview::states).toList();
         try {
             throwConflicts(parts, previews, Remedy.RECALCULATE);
@@ -32,20 +35,42 @@ final class PlanPreview {
         }
     }
 
-    private static Tasks tasks(StartPreview preview) {
-        StartPreview.Tasks plan = preview.tasks();
+    /** Describes the tasks after the rescale with which the start would begin, if there is one. */
+    private static Tasks tasks(PipelineInstance instance, StartPreview preview) {
+        String id = preview.applicationId();
+        PartGraph parts = instance.definition().graph();
+        int count = TasksForThreads.of(instance, parts.applications().get(parts.indexOf(id)))
+                .orElse(1);
+        if (count == 1) {
+            return tasks(id, preview.tasks(), List.of());
+        }
+        try {
+            return tasks(
+                    id,
+                    StartPreview.tasksAfter(instance.app(id).rescale(count, Set.of())),
+                    List.of("The next start first spreads its state over " + count
+                            + " tasks, because it has several threads now. That copies the state."));
+        } catch (StreamsException e) {
+            return tasks(
+                    id,
+                    preview.tasks(),
+                    List.of("The next start cannot spread its state over more tasks: " + e.getMessage()));
+        }
+    }
+
+    private static Tasks tasks(String id, StartPreview.Tasks plan, List<String> notes) {
         List<PipelinePlan.Stage> stages = plan.stages().stream()
                 .map(it -> new PipelinePlan.Stage(
                         it.id(), it.tasks(), it.reads(), it.inserted(), it.calls(), it.writes(), it.costs()))
                 .toList();
         return new Tasks(
-                preview.applicationId(),
+                id,
                 plan.maxInstances(),
                 plan.threads(),
                 plan.workingThreads(),
                 stages,
-                plan.findings(),
-                plan.text());
+                Stream.concat(plan.findings().stream(), notes.stream()).toList(),
+                plan.text() + notes.stream().map(note -> "  " + note + "\n").collect(Collectors.joining()));
     }
 
     /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */

@@ -53,7 +53,7 @@ public final class StartChecks {
 
     /** Returns what a start would do. Changes nothing. */
     public PipelinePlan plan() {
-        return PlanPreview.of(parts, previews());
+        return PlanPreview.of(instance, previews());
     }
 
     /** Adds the kept input, and the refusal for the targets of another log, to a plan. */

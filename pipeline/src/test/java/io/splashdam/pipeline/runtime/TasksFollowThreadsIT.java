@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -17,6 +18,7 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,6 +74,58 @@ class TasksFollowThreadsIT {
         write(0, 2_500);
         run(pipeline());
         assertCounts(2_500);
+    }
+
+    @Test
+    void thePlanShowsTheTasksAfterTheRescale() throws Exception {
+        write(0, 100);
+        run(pipeline());
+        PipelineBuilder wider = pipeline().set("num.stream.threads", 4);
+
+        List<PipelinePlan.Tasks> announced = plan(wider);
+
+        assertThat(partitions("p-count-counts-changelog")).isEqualTo(1);
+        assertThat(announced).allSatisfy(tasks -> {
+            assertThat(tasks.workingThreads()).isEqualTo(4);
+            assertThat(tasks.text()).contains("The next start first spreads its state over 8 tasks");
+        });
+        run(wider);
+        List<PipelinePlan.Tasks> later = plan(wider);
+        assertThat(later).allSatisfy(tasks -> assertThat(tasks.text()).doesNotContain("spreads"));
+        assertThat(later.stream().map(PipelinePlan.Tasks::stages))
+                .isEqualTo(announced.stream().map(PipelinePlan.Tasks::stages).toList());
+    }
+
+    @Test
+    void theNewTasksAreAMultipleOfThoseOfOtherStores() throws Exception {
+        splashdam.client().createTopic("notes", 3, Map.of());
+        PipelineBuilder pipeline = Pipeline.builder("p")
+                .application("clean", builder -> {
+                    clean(builder);
+                    builder.stream("notes", Consumed.with(TEXT, TEXT))
+                            .groupByKey()
+                            .count(Materialized.as("notes"));
+                })
+                .application("count", this::count);
+        write(0, 100);
+        run(pipeline);
+        write(0, 200);
+        run(pipeline.set("num.stream.threads", 4));
+        assertThat(partitions("p-clean-ids-store-changelog")).isEqualTo(6);
+        assertCounts(200);
+    }
+
+    @Test
+    void theTasksOfAnExplicitRescaleStay() throws Exception {
+        write(0, 100);
+        run(pipeline());
+        try (Pipeline pipeline = pipeline().build(Embedded.on(splashdam))) {
+            pipeline.rescale(4);
+        }
+        write(0, 200);
+        run(pipeline().set("num.stream.threads", 4));
+        assertThat(partitions("p-clean-ids-store-changelog")).isEqualTo(4);
+        assertCounts(200);
     }
 
     @Test
@@ -165,6 +219,12 @@ class TasksFollowThreadsIT {
         countingThreads.clear();
         try (Pipeline pipeline = builder.build(Embedded.on(splashdam))) {
             assertThat(pipeline.run().losses()).isEmpty();
+        }
+    }
+
+    private List<PipelinePlan.Tasks> plan(PipelineBuilder builder) {
+        try (Pipeline pipeline = builder.build(Embedded.on(splashdam))) {
+            return pipeline.plan().applications();
         }
     }
 

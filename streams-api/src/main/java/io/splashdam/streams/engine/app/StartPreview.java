@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.changes.StatePlan;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RepartitionTopics;
@@ -62,7 +63,15 @@ public final class StartPreview {
     }
 
     public Tasks tasks() {
-        ExecutionPlan plan = plan();
+        return tasksOf(plan());
+    }
+
+    /** Describes the tasks that a start would have after a rescale. */
+    public static Tasks tasksAfter(Rescaling rescaling) {
+        return tasksOf(rescaling.plan());
+    }
+
+    private static Tasks tasksOf(ExecutionPlan plan) {
         List<Stage> stages = plan.stages().stream()
                 .map(it ->
                         new Stage(it.id(), it.tasks(), it.reads(), it.inserted(), it.calls(), it.writes(), it.costs()))

@@ -335,6 +335,11 @@ public final class Rescaling {
         return commit == null ? CommitMetadata.NONE : CommitMetadata.decode(commit.metadata());
     }
 
+    /** Returns the plan with which the application runs after the rescale. */
+    public ExecutionPlan plan() {
+        return plan;
+    }
+
     /** Returns the number of tasks after the rescale. */
     public int taskCount() {
         return plan.tasks().taskCount();

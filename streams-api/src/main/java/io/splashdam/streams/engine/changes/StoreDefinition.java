@@ -142,7 +142,7 @@ public record StoreDefinition(Map<String, String> fields) {
     }
 
     /** Returns {@link #TASKS}, or 0 if it is absent. */
-    int tasks() {
+    public int tasks() {
         return Integer.parseInt(fields.getOrDefault(TASKS, "0"));
     }
 
@@ -150,7 +150,7 @@ public record StoreDefinition(Map<String, String> fields) {
         return fields.containsKey(KIND);
     }
 
-    boolean isGivenUp() {
+    public boolean isGivenUp() {
         return fields.containsKey(GIVEN_UP);
     }
 

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -158,6 +159,15 @@ public record StoredApplication(LogClient logClient, String id) {
     /** Returns true if stores may have a single task only because the application has had a single thread. */
     public boolean hasTasksOfOneThread() {
         return definitions().containsKey(StoreDefinitions.LAYOUT + Layout.ONE_THREAD);
+    }
+
+    /** Returns the numbers of tasks that the stores have. */
+    public Set<Integer> tasksOfStores() {
+        return definitions().values().stream()
+                .map(StoreDefinition::parse)
+                .filter(store -> store.tasks() > 0 && !store.isGivenUp())
+                .map(StoreDefinition::tasks)
+                .collect(Collectors.toSet());
     }
 
     /** Called when the stores have got the tasks for several threads, as far as that is possible. */
