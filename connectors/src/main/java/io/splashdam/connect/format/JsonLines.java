@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code NaN}, {@code Infinity} and {@code -Infinity} may lack their quotes, as in the JSON of DuckDB and Python.
  * </ul>
  *
- * @param key the field that becomes the key; null for no key. A string gives its text, and any other value its JSON
- *     without whitespace, such as {@code 1.10} or {@code {"$oid":"a1"}}
+ * @param key the field that becomes the key, or a path such as {@code repository.id}; null for no key. The names in a path
+ *     may contain dots. A string gives its text, and any other value its JSON without whitespace, such as {@code 1.10} or
+ *     {@code {"$oid":"a1"}}
  */
 public record JsonLines(@Nullable String key) implements RecordFormat {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -46,13 +47,7 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
                 JsonNode other = JSON.readTree(text);
                 throw new BadFormat("expected a JSON object, but found " + other.getNodeType());
             }
-            byte[] found = null;
-            while (parser.nextValue() != JsonToken.END_OBJECT) {
-                if (parser.currentName().equals(key)) {
-                    found = keyAt(parser, text, key);
-                }
-                parser.skipChildren();
-            }
+            byte[] found = JsonKeys.find(parser, text, key);
             if (text.startsWith(",", (int) parser.currentLocation().getCharOffset())) {
                 throw new BadFormat("has several values; write each object on its own line, as jq -c '.[]' does");
             }
@@ -93,19 +88,5 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
             return line;
         }
         return NON_FINITE.matcher(line).replaceAll(match -> match.group(1) == null ? "$0" : "\"$1\"");
-    }
-
-    /** Returns the key at which a parser of this line stands, or null if it is JSON's null. */
-    static byte @Nullable [] keyAt(JsonParser parser, String line, @Nullable String key) throws IOException, BadFormat {
-        if (parser.currentToken().isStructStart()) {
-            int from = (int) parser.currentLocation().getCharOffset() - 1;
-            int to = (int) parser.skipChildren().currentLocation().getCharOffset();
-            return JsonText.compact(line.substring(from, to).getBytes(StandardCharsets.UTF_8));
-        }
-        byte[] bytes = parser.getText().getBytes(StandardCharsets.UTF_8);
-        if (!new String(bytes, StandardCharsets.UTF_8).equals(parser.getText())) {
-            throw new BadFormat("the key " + key + " contains half of a surrogate pair, which UTF-8 cannot represent");
-        }
-        return parser.hasToken(JsonToken.VALUE_NULL) ? null : bytes;
     }
 }

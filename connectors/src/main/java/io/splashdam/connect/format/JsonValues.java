@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * A value loses only the whitespace between its tokens. Pure.
  *
  * @param key the field that becomes the key, as in {@link JsonLines}; null for no key
+ * @param added the fields that each value gets. The key may be one of them
  */
-public record JsonValues(@Nullable String key) {
+public record JsonValues(@Nullable String key, AddedFields added) {
     /** Otherwise the factory would keep the field names that clients have sent. */
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -40,7 +41,7 @@ public record JsonValues(@Nullable String key) {
             throw new BadFormat("expected JSON, but found nothing");
         }
         List<Parsed> records = new ArrayList<>();
-        try (JsonParser parser = JSON.createParser(text.toCharArray())) {
+        try (JsonParser parser = parserOf(text)) {
             while (records.size() < maxRecords && nextRecord(parser)) {
                 records.add(recordAt(parser, text, records.size() + 1));
             }
@@ -53,6 +54,10 @@ public record JsonValues(@Nullable String key) {
             throw new BadFormat("record " + (records.size() + 1) + " exceeds a limit of the JSON parser: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
+    }
+
+    static JsonParser parserOf(String text) throws IOException {
+        return JSON.createParser(text.toCharArray());
     }
 
     /** Moves to the first token of the next record, past the brackets of an outermost array. Returns false at the end. */
@@ -71,19 +76,25 @@ public record JsonValues(@Nullable String key) {
         int from = (int) parser.currentTokenLocation().getCharOffset();
         byte[] found = null;
         if (parser.hasToken(JsonToken.START_OBJECT)) {
-            while (parser.nextValue() != JsonToken.END_OBJECT) {
-                if (parser.currentName().equals(key)) {
-                    found = JsonLines.keyAt(parser, text, key);
-                }
-                parser.skipChildren();
-            }
+            found = JsonKeys.find(parser, text, key);
         } else {
             parser.skipChildren().finishToken();
+        }
+        String value = text.substring(from, (int) parser.currentLocation().getCharOffset());
+        if (!added.isEmpty()) {
+            value = added.addTo(value);
+            found = keyOf(value);
         }
         if (key != null && found == null) {
             throw new BadFormat("record " + number + " has no field " + key + ", which is configured as the key");
         }
-        int to = (int) parser.currentLocation().getCharOffset();
-        return new Parsed(found, JsonText.compact(text.substring(from, to).getBytes(StandardCharsets.UTF_8)));
+        return new Parsed(found, JsonText.compact(value.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private byte @Nullable [] keyOf(String object) throws IOException, BadFormat {
+        try (JsonParser parser = parserOf(object)) {
+            parser.nextToken();
+            return JsonKeys.find(parser, object, key);
+        }
     }
 }

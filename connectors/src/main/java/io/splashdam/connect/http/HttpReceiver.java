@@ -2,17 +2,19 @@ package io.splashdam.connect.http;
 
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
+import io.splashdam.broker.supervision.RepeatLog;
+import io.splashdam.connect.format.AddedFields;
 import io.splashdam.connect.format.JsonValues;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.task.Receiver;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,14 +23,18 @@ final class HttpReceiver implements Receiver {
     /** A body of 2 MiB could otherwise have a million records. */
     static final int MAX_RECORDS = 10_000;
 
+    private static final RepeatLog refusals = RepeatLog.of(HttpReceiver.class);
+
     private final Context context;
-    private final JsonValues format;
+    private final @Nullable String key;
+    private final KeptHeaders headers;
     private final Senders senders;
     private final RequestQueue queue;
 
-    HttpReceiver(Context context, JsonValues format, Senders senders) {
+    HttpReceiver(Context context, @Nullable String key, KeptHeaders headers, Senders senders) {
         this.context = context;
-        this.format = format;
+        this.key = key;
+        this.headers = headers;
         this.senders = senders;
         this.queue = new RequestQueue(context.name(), RequestQueue.MAX_WAIT_MS);
     }
@@ -48,24 +54,58 @@ final class HttpReceiver implements Receiver {
     }
 
     @Override
+    public boolean hasSecret() {
+        return senders.hasSecret();
+    }
+
+    @Override
     public void accept(Request request, Consumer<Page> respond) {
-        Page refusal = refusal(request);
-        if (refusal != null) {
-            respond.accept(refusal);
-            return;
-        }
+        Consumer<Page> logAndRespond = hasSecret() ? respond.andThen(this::logRefusal) : respond;
         try {
-            enqueue(parse(request), respond);
-        } catch (BadFormat e) {
-            respond.accept(Responses.notWritten(Page.BAD_REQUEST, String.valueOf(e.getMessage())));
+            receive(request, logAndRespond);
+        } catch (RefusedRequest e) {
+            logAndRespond.accept(e.response());
         }
     }
 
-    private @Nullable Page refusal(Request request) {
+    /** The operator does not see the responses that a webhook gets, and GitHub does not repeat a delivery. */
+    private void logRefusal(Page response) {
+        if (response.status() != Page.OK) {
+            refusals.warn(
+                    "Source {} has answered a request with status {}: {}",
+                    name(),
+                    response.status(),
+                    response.body().strip());
+        }
+    }
+
+    private void receive(Request request, Consumer<Page> respond) throws RefusedRequest {
         Page ofSender = senders.refusal(request);
         if (ofSender != null) {
-            return ofSender;
+            respond.accept(ofSender);
+            return;
         }
+        Body body = Body.of(request);
+        senders.verifySignature(request, body);
+        Page immediate = request.method().equals("OPTIONS") ? handshake(request) : unavailability();
+        if (immediate != null) {
+            respond.accept(immediate);
+        } else {
+            enqueue(parse(body, headers.fieldsOf(request.headers())), respond);
+        }
+    }
+
+    /** Some senders of CloudEvents deliver nothing before the target has agreed ("HTTP 1.1 Web Hooks", section 4). */
+    private static Page handshake(Request request) {
+        return request.headers().apply("WebHook-Request-Origin") == null
+                ? Responses.notWritten(
+                        Page.METHOD_NOT_ALLOWED, "OPTIONS requires the header WebHook-Request-Origin; use POST")
+                : Responses.written(0)
+                        .withHeaders(
+                                Map.of("WebHook-Allowed-Origin", "*", "WebHook-Allowed-Rate", "*", "Allow", "POST"));
+    }
+
+    private @Nullable Page unavailability() {
         if (context.isOnce()) {
             return Responses.unavailable(
                     name(), "accepts no requests in a run to the end; run the pipeline as a service");
@@ -74,31 +114,29 @@ final class HttpReceiver implements Receiver {
         if (state == ConnectorState.PAUSED || state == ConnectorState.FAILED) {
             return Responses.unavailable(name(), "is in the state " + state + "; try again when it is running");
         }
-        String encoding = request.headers().apply("Content-Encoding");
-        if (encoding != null && !encoding.equalsIgnoreCase("identity")) {
-            return Responses.notWritten(
-                    Page.UNSUPPORTED_MEDIA_TYPE,
-                    "Content-Encoding is not supported; send the JSON without compression");
-        }
         return null;
     }
 
-    /** Ignores the content type, because {@code curl -d} declares a form. */
-    private List<SourceRecord> parse(Request request) throws BadFormat {
-        ByteBuffer body = Objects.requireNonNull(request.body()).duplicate();
-        byte[] bytes = new byte[body.remaining()];
-        body.get(bytes);
-        return format.parse(bytes, MAX_RECORDS + 1).stream()
-                .map(parsed -> SourceRecord.of(parsed.key(), parsed.value()))
-                .toList();
+    private List<SourceRecord> parse(Body body, AddedFields added) throws RefusedRequest {
+        // Each record has a copy of the headers. Together, the copies may be as large as a body.
+        int maxRecords = Math.min(MAX_RECORDS, Request.MAX_BODY_BYTES / Math.max(1, added.bytes()));
+        try {
+            List<Parsed> values = new JsonValues(key, added).parse(body.json(), maxRecords + 1);
+            if (values.size() > maxRecords) {
+                throw new RefusedRequest(
+                        Page.TOO_LARGE, "the request has more than " + maxRecords + " records; send smaller requests");
+            }
+            return values.stream()
+                    .map(parsed -> SourceRecord.of(parsed.key(), parsed.value()))
+                    .toList();
+        } catch (BadFormat e) {
+            throw new RefusedRequest(Page.BAD_REQUEST, String.valueOf(e.getMessage()));
+        }
     }
 
     private void enqueue(List<SourceRecord> records, Consumer<Page> respond) {
         if (records.isEmpty()) {
             respond.accept(Responses.written(0));
-        } else if (records.size() > MAX_RECORDS) {
-            respond.accept(Responses.notWritten(
-                    Page.TOO_LARGE, "the request has more than " + MAX_RECORDS + " records; send smaller requests"));
         } else {
             queue.add(new PendingRequest(records, respond));
             context.pollNow();

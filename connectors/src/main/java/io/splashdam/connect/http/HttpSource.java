@@ -1,10 +1,10 @@
 package io.splashdam.connect.http;
 
-import io.splashdam.connect.format.JsonValues;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.task.Receiver;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,27 +16,58 @@ import org.jspecify.annotations.Nullable;
  * <p>Each process of the pipeline accepts requests. In a run to the end, the source ends at once. Immutable.
  */
 public abstract sealed class HttpSource implements SourceConnector {
-    private final @Nullable String key;
-    private final @Nullable String token;
-
-    private HttpSource(@Nullable String key, @Nullable String token) {
-        this.key = key;
-        this.token = token;
+    /** Specifies how a sender signs its requests. All schemes use HMAC-SHA256. */
+    public enum Signature {
+        /** The header {@code X-Hub-Signature-256} of GitHub. */
+        GITHUB,
+        /** The header {@code Stripe-Signature}. */
+        STRIPE,
+        /** The headers of Standard Webhooks, such as {@code webhook-signature}, or the same headers of Svix. */
+        STANDARD
     }
 
-    /** Returns a source whose records have the text of this field as their key. */
+    private final @Nullable String key;
+    private final KeptHeaders headers;
+    private final @Nullable String token;
+    private final @Nullable SignatureCheck signature;
+
+    private HttpSource(
+            @Nullable String key, KeptHeaders headers, @Nullable String token, @Nullable SignatureCheck signature) {
+        this.key = key;
+        this.headers = headers;
+        this.token = token;
+        this.signature = signature;
+    }
+
+    /**
+     * Returns a source whose records have the text of a field as their key.
+     *
+     * @param key a field, a path such as {@code repository.id}, or the field of {@linkplain #withHeader a header}
+     */
     public static HttpSource of(String key) {
-        return new Receiving(key, null);
+        return new Receiving(key, KeptHeaders.NONE, null, null);
     }
 
     /** Returns a source whose records have no key. They all go to one partition. */
     public static HttpSource withoutKey() {
-        return new Receiving(null, null);
+        return new Receiving(null, KeptHeaders.NONE, null, null);
     }
 
     /**
-     * Returns a copy that requires the header {@code Authorization: Bearer TOKEN} in each request. Without a token, a source
-     * requires the login of a user with WRITE on its topic. If the broker has no logins, it accepts only requests to localhost.
+     * Returns a copy that adds the text of a header to each record: {@code withHeader("X-GitHub-Event", "event")}. If the body
+     * has a field {@code event} too, that field becomes {@code body_event}. A request without the header adds no field.
+     *
+     * @param header the name of the header, in upper or lower case
+     * @throws IllegalArgumentException if a name is invalid, another header has this field, or the header is {@code Authorization}
+     */
+    public HttpSource withHeader(String header, String field) {
+        return new Receiving(key, headers.with(header, field), token, signature);
+    }
+
+    /**
+     * Returns a copy that requires the header {@code Authorization: Bearer TOKEN} in each request. Without a token or a signature,
+     * a source requires the login of a user with WRITE on its topic. If the broker has no logins, it accepts only requests to
+     * localhost.
      *
      * @throws IllegalArgumentException if the token is null or blank, as when its environment variable is not set
      */
@@ -45,10 +76,21 @@ public abstract sealed class HttpSource implements SourceConnector {
             throw new IllegalArgumentException(
                     "token is empty; expected a long random text, such as the output of openssl rand -hex 16");
         }
-        return new Receiving(key, token.strip());
+        return new Receiving(key, headers, token.strip(), signature);
     }
 
-    /** Returns the field that becomes the key, or null if the records have no keys. */
+    /**
+     * Returns a copy that requires a valid signature in each request. If the scheme signs a time, that time must be within five
+     * minutes of the clock. A source that also has a token requires both.
+     *
+     * @param secret the signing secret as the sender shows it, including a prefix such as {@code whsec_}
+     * @throws IllegalArgumentException if the secret is null, blank or malformed
+     */
+    public HttpSource withSignature(Signature scheme, @Nullable String secret) {
+        return new Receiving(key, headers, token, new SignatureCheck(scheme, secret));
+    }
+
+    /** Returns the field or path that becomes the key, or null if the records have no keys. */
     public @Nullable String key() {
         return key;
     }
@@ -74,6 +116,7 @@ public abstract sealed class HttpSource implements SourceConnector {
         return Set.of(Trait.TEXT_KEYS);
     }
 
+    /** Leaves out the headers, because a further field must not invalidate records that cannot be received again. */
     @Override
     public String fingerprint() {
         return key == null ? "http requests" : "http requests, key=" + key;
@@ -81,13 +124,15 @@ public abstract sealed class HttpSource implements SourceConnector {
 
     /** Keeps the internal interface out of the public API. */
     private static final class Receiving extends HttpSource implements Receiver.Factory {
-        Receiving(@Nullable String key, @Nullable String token) {
-            super(key, token);
+        Receiving(
+                @Nullable String key, KeptHeaders headers, @Nullable String token, @Nullable SignatureCheck signature) {
+            super(key, headers, token, signature);
         }
 
         @Override
         public Receiver create(Receiver.Context context) {
-            return new HttpReceiver(context, new JsonValues(key()), new Senders(context, super.token));
+            var senders = new Senders(context, super.token, super.signature, InstantSource.system());
+            return new HttpReceiver(context, key(), super.headers, senders);
         }
     }
 }

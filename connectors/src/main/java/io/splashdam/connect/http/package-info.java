@@ -10,8 +10,8 @@
  * <p>The source receives records on the HTTP servers of its pipeline:
  *
  * <pre>
- *   POST ─► HttpReceiver: login, parse ─► RequestQueue ─► RequestWriter: one commit for all waiting requests ─► 200
- *           threads of the server                         thread of the task
+ *   POST ─► HttpReceiver: login, gzip, signature, parse ─► RequestQueue ─► RequestWriter: one commit for all waiting requests ─► 200
+ *           threads of the server                                          thread of the task
  * </pre>
  */
 @NullMarked

@@ -184,7 +184,27 @@ final class SourceTypes {
         String key = connectorProperties.optional("key");
         String token = connectorProperties.optional("token");
         HttpSource source = key == null ? HttpSource.withoutKey() : HttpSource.of(key);
+        for (var header : connectorProperties.withPrefix("header.").entrySet()) {
+            source = source.withHeader(header.getKey(), header.getValue().strip());
+        }
+        String signature = connectorProperties.optional("signature");
+        String secret = connectorProperties.optional("secret");
+        if (signature != null || secret != null) {
+            source = source.withSignature(signature(signature), secret);
+        }
         return token == null ? source : source.withToken(token);
+    }
+
+    /** The message leaves out the value, because a user may have put the secret there. */
+    private static HttpSource.Signature signature(@Nullable String name) {
+        return switch (String.valueOf(name)) {
+            case "github" -> HttpSource.Signature.GITHUB;
+            case "stripe" -> HttpSource.Signature.STRIPE;
+            case "standard" -> HttpSource.Signature.STANDARD;
+            default ->
+                throw new IllegalArgumentException("signature is " + (name == null ? "missing" : "unknown")
+                        + "; expected github, stripe or standard (Standard Webhooks and Svix), together with secret");
+        };
     }
 
     private static Map<String, String> readClientFile(@Nullable String file) {

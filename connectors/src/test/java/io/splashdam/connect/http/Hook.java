@@ -31,6 +31,14 @@ record Hook(int port) {
         return keys;
     }
 
+    /** Returns the committed records of the topic {@code orders}, each as its key, a space and its value. */
+    static List<String> records(Splashdam log) {
+        List<String> records = new ArrayList<>();
+        TopicReader.forEach(
+                log, "orders", Serdes.String(), Serdes.String(), (key, value) -> records.add(key + " " + value));
+        return records;
+    }
+
     String address() {
         return "127.0.0.1:" + port;
     }
@@ -44,8 +52,16 @@ record Hook(int port) {
         return send(body, headers).join();
     }
 
+    String post(byte[] body, String... headers) {
+        return send(body, headers).join();
+    }
+
     CompletableFuture<String> send(String body, String... headers) {
-        var request = HttpRequest.newBuilder(URI.create(url())).POST(HttpRequest.BodyPublishers.ofString(body));
+        return send(body.getBytes(StandardCharsets.UTF_8), headers);
+    }
+
+    private CompletableFuture<String> send(byte[] body, String... headers) {
+        var request = HttpRequest.newBuilder(URI.create(url())).POST(HttpRequest.BodyPublishers.ofByteArray(body));
         if (headers.length > 0) {
             request.headers(headers);
         }

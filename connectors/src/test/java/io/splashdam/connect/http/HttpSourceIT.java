@@ -151,7 +151,7 @@ class HttpSourceIT {
             assertThat(hook.post("{\"id\":1}" + " ".repeat(2 << 20)))
                     .startsWith("413 ")
                     .contains("2097152 bytes");
-            assertThat(hook.post("{\"id\":1}", "Content-Encoding", "gzip")).startsWith("415 ");
+            assertThat(hook.post("{\"id\":1}", "Content-Encoding", "br")).startsWith("415 ");
             assertThat(hook.raw("{\"id\":1}", "POST /sources/order HTTP/1.1")).startsWith("HTTP/1.1 404");
             assertThat(hook.post("[]")).isEqualTo("200 {\"records\":0}");
             assertThat(hook.post("{\"id\":\"good\"}".repeat(200))).isEqualTo("200 {\"records\":200}");

@@ -29,6 +29,7 @@ class SourceFingerprintsTest {
             type=jdbc url=jdbc:sqlite:/home/a/shop.db table=t incrementing=id batch.max.rows=5 | new rows of t in shop.db, incrementing=id
             type=topic bootstrap=there:9092 from=orders | topic orders of another cluster
             type=http key=id token=secret | http requests, key=id
+            type=http key=a.id header.X-Event=event signature=github secret=x | http requests, key=a.id
             """)
     void aFingerprintHasOnlyTheSettingsThatDetermineTheRecords(String settings, String expected) {
         Map<String, String> keys = new HashMap<>();

@@ -12,8 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SourceTypesTest {
     @Test
@@ -21,6 +24,30 @@ class SourceTypesTest {
         var settings = new ConnectorProperties("source.in.", Map.of("type", "log", "path", "in", "format", "whole"));
 
         assertThatThrownBy(() -> SourceTypes.of(settings)).hasMessageContainingAll("format=whole", "type=files");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            secret=hidden                           | signature is missing
+            signature=hidden                        | signature is unknown
+            signature=github                        | secret is empty
+            signature=standard secret=whsec_hidden! | secret is not Base64
+            signature=standard secret=whsec_        | secret is not Base64
+            header.authorization=login              | header.authorization=login: this would write secrets
+            header.X-Event=                         | header.X-Event=: expected the names
+            header.A=event header.B=event           | header.B=event: this field already has the header A
+            """)
+    void wrongSettingsOfAWebhookAreRefusedWithoutTheSecret(String settings, String message) {
+        Map<String, String> keys = new TreeMap<>(Map.of("type", "http"));
+        for (String setting : settings.split(" ", -1)) {
+            String[] parts = setting.split("=", 2);
+            keys.put(parts[0], parts[1]);
+        }
+
+        assertThatThrownBy(() -> SourceTypes.of(new ConnectorProperties("source.in.", keys)))
+                .hasMessageStartingWith(message)
+                .hasMessageNotContaining("hidden")
+                .hasNoCause();
     }
 
     /** See https://github.com/risingwavelabs/risingwave/issues/11156. */

@@ -12,6 +12,7 @@ import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
 import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLEngine;
@@ -46,7 +47,7 @@ record Port(Broker broker, HttpGuard guard, HttpQuotas quotas, Routes routes, St
             String body = caller.principal().equals(OWN_PROCESS)
                     ? routes.respond(request, access)
                     : quotas.timed(caller.user(), () -> routes.respond(request, access));
-            return new Page(Page.OK, type, body, null, 0);
+            return new Page(Page.OK, type, body, null, 0, Map.of());
         } catch (HttpQuotas.Exceeded e) {
             return page(new Refusal(Page.TOO_MANY_REQUESTS, String.valueOf(e.getMessage())), type)
                     .withRetryAfter(e.seconds);
@@ -88,7 +89,7 @@ record Port(Broker broker, HttpGuard guard, HttpQuotas quotas, Routes routes, St
 
     private static Page page(Refusal refusal, String type) {
         String body = Json.text(new Failure(refusal.code(), String.valueOf(refusal.getMessage())));
-        return new Page(refusal.status(), type, body, null, refusal.status() == Page.UNAVAILABLE ? 1 : 0);
+        return new Page(refusal.status(), type, body, null, refusal.status() == Page.UNAVAILABLE ? 1 : 0, Map.of());
     }
 
     private record Failure(int error_code, String message) {}

@@ -84,6 +84,12 @@ public record HttpGuard(String setting, List<String> hostNames) {
                     "This port is not known as '" + nameOf(host) + "'; use its IP address, or add this name to "
                             + setting);
         }
+        return checkOrigin(headers, mayBeLinked);
+    }
+
+    /** Checks a request like {@link #checkSite}, but accepts any host name. */
+    public static @Nullable Refusal checkOrigin(Function<String, @Nullable String> headers, boolean mayBeLinked) {
+        String host = headers.apply("Host");
         String origin = headers.apply("Origin");
         boolean isForeign = (origin != null
                         && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(host))

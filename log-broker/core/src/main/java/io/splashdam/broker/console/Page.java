@@ -1,5 +1,6 @@
 package io.splashdam.broker.console;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,13 +8,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param location the address to which the client is redirected; null if there is none
  * @param retryAfterSeconds when the client may repeat its request; 0 if that is not known
+ * @param headers further headers of the response
  */
 public record Page(
         int status,
         String contentType,
         String body,
         @Nullable String location,
-        long retryAfterSeconds) {
+        long retryAfterSeconds,
+        Map<String, String> headers) {
     public static final int OK = 200;
     public static final int TEMPORARY_REDIRECT = 307;
     public static final int BAD_REQUEST = 400;
@@ -31,12 +34,12 @@ public record Page(
 
     /** Returns a page with status 200. The media type is given without a character set. */
     public static Page of(String mediaType, String body) {
-        return new Page(OK, mediaType + "; charset=utf-8", body, null, 0);
+        return new Page(OK, mediaType + "; charset=utf-8", body, null, 0, Map.of());
     }
 
     /** Returns a page with a JSON document. */
     public static Page json(int status, Object document) {
-        return new Page(status, JSON, document + "\n", null, 0);
+        return new Page(status, JSON, document + "\n", null, 0, Map.of());
     }
 
     /** Returns a page that says what is wrong. */
@@ -46,11 +49,17 @@ public record Page(
 
     /** Returns the same page with the header {@code Retry-After}. */
     public Page withRetryAfter(long seconds) {
-        return new Page(status, contentType, body, location, seconds);
+        return new Page(status, contentType, body, location, seconds, headers);
+    }
+
+    /** Returns the same page with these further headers. */
+    public Page withHeaders(Map<String, String> further) {
+        return new Page(status, contentType, body, location, retryAfterSeconds, further);
     }
 
     /** Returns a page that sends the client to another address. */
     public static Page redirect(String location) {
-        return new Page(TEMPORARY_REDIRECT, JSON, new JsonObject().with("location", location) + "\n", location, 0);
+        return new Page(
+                TEMPORARY_REDIRECT, JSON, new JsonObject().with("location", location) + "\n", location, 0, Map.of());
     }
 }

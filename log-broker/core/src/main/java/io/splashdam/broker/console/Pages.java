@@ -43,7 +43,10 @@ public final class Pages implements HttpHandler {
 
     @Override
     public List<String> methodsWithBody(String path) {
-        return path.startsWith(Request.API) || path.startsWith(Request.SOURCES) ? List.of("POST") : List.of();
+        if (path.startsWith(Request.SOURCES)) {
+            return List.of("POST", "OPTIONS");
+        }
+        return path.startsWith(Request.API) ? List.of("POST") : List.of();
     }
 
     @Override
@@ -57,11 +60,11 @@ public final class Pages implements HttpHandler {
             respond.accept(at(request));
             return;
         }
-        Page refusal = refusalOfPort(request, guard.checkSite(request.headers(), false));
+        Page refusal = refusalOfPort(request, null);
         if (refusal != null) {
             respond.accept(refusal);
         } else {
-            site.sources().accept(request, respond);
+            site.sources().accept(request, guard, respond);
         }
     }
 

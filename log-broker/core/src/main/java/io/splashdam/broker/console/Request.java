@@ -27,8 +27,11 @@ public record Request(
     /** The beginning of the paths of the JSON API, which accept POST. */
     public static final String API = "/api/";
 
-    /** The beginning of the path of a {@link SourceEndpoint}, which accepts only POST. */
+    /** The beginning of the path of a {@link SourceEndpoint}, which accepts POST and OPTIONS. */
     public static final String SOURCES = "/sources/";
+
+    /** The size above which a body is refused. */
+    public static final int MAX_BODY_BYTES = 2 << 20;
 
     /** Creates a POST request if there is a body, and otherwise a GET request. */
     public Request(

@@ -8,6 +8,12 @@ public interface SourceEndpoint {
     String name();
 
     /**
+     * Returns true if every request needs a token or a signature. A web page has neither, so the port then checks neither the
+     * host name nor the origin of a request.
+     */
+    boolean hasSecret();
+
+    /**
      * Checks the login of a request, and begins to write its records. May block for the login, but not for the log.
      *
      * @param respond must be called once, by any thread. It does not block

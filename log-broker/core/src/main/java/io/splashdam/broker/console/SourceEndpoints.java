@@ -1,5 +1,6 @@
 package io.splashdam.broker.console;
 
+import io.splashdam.broker.access.HttpGuard;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -14,7 +15,7 @@ final class SourceEndpoints {
         return () -> sources.remove(source);
     }
 
-    void accept(Request request, Consumer<Page> respond) {
+    void accept(Request request, HttpGuard guard, Consumer<Page> respond) {
         String name = request.uri().getRawPath().substring(Request.SOURCES.length());
         List<SourceEndpoint> named =
                 sources.stream().filter(source -> source.name().equals(name)).toList();
@@ -28,11 +29,20 @@ final class SourceEndpoints {
                     "Several pipelines on this port have a source " + name
                             + "; give each pipeline its own port with the key http"));
         } else {
-            named.get(0).accept(request, respond);
+            pass(request, named.get(0), guard, respond);
         }
     }
 
-    /** The port can be open before the pipeline starts and after it stops. A sender would not repeat a request after a 404. */
+    private static void pass(Request request, SourceEndpoint source, HttpGuard guard, Consumer<Page> respond) {
+        HttpGuard.Refusal foreign = source.hasSecret() ? null : guard.checkSite(request.headers(), false);
+        if (foreign != null) {
+            respond.accept(Page.error(foreign.status(), foreign.message() + "."));
+        } else {
+            source.accept(request, respond);
+        }
+    }
+
+    /** The port can be open before the pipeline starts and after it stops. A sender would not repeat a request after a 403 or 404. */
     private Page missing(String name) {
         if (sources.isEmpty()) {
             return Page.error(

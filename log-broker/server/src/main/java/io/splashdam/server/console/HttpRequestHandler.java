@@ -193,6 +193,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         if (page.contentType().startsWith("text/html")) {
             response.headers().set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY);
         }
+        page.headers().forEach(response.headers()::set);
         if (page.location() != null) {
             response.headers().set(HttpHeaderNames.LOCATION, page.location());
         }

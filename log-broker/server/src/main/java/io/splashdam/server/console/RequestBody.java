@@ -5,12 +5,12 @@ import io.netty.buffer.ByteBufUtil;
 import io.splashdam.broker.access.HttpClients;
 import io.splashdam.broker.console.HttpHandler;
 import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Request;
 import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the body of a request. Owned by the event loop of the server. */
 final class RequestBody {
-    static final int MAX_BYTES = 2 << 20;
 
     private final HttpClients.Connection client;
     private final HttpHandler handler;
@@ -27,10 +27,10 @@ final class RequestBody {
         if (refusal != null) {
             return;
         }
-        if (bytes.size() + part.readableBytes() > MAX_BYTES) {
+        if (bytes.size() + part.readableBytes() > Request.MAX_BODY_BYTES) {
             refusal = handler.error(
                     Page.TOO_LARGE,
-                    "The request has more than " + MAX_BYTES
+                    "The request has more than " + Request.MAX_BODY_BYTES
                             + " bytes; send smaller requests, or use the command line.");
         } else if (!client.hold(bytes.size() + part.readableBytes())) {
             refusal = handler.error(Page.UNAVAILABLE, "Too many large requests are waiting; try again.");
