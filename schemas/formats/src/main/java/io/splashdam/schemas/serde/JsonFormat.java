@@ -1,18 +1,24 @@
 package io.splashdam.schemas.serde;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.splashdam.schemas.client.SchemaFiles;
 import io.splashdam.schemas.format.ParsedSchema;
 import io.splashdam.schemas.format.SchemaType;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Set;
@@ -32,7 +38,22 @@ enum JsonFormat implements Format {
             .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
 
-    private static final ObjectReader OBJECTS = MAPPER.readerFor(Object.class);
+    private static final ObjectReader OBJECTS = MAPPER.copy()
+            .registerModule(new SimpleModule().addDeserializer(Number.class, new ExactNumbers()))
+            .readerFor(Object.class);
+
+    /** Reads a fraction with all its digits, because its component may be a {@code BigDecimal}. */
+    private static final class ExactNumbers extends JsonDeserializer<Number> {
+        @Override
+        public Number deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            if (in.hasToken(JsonToken.VALUE_NUMBER_INT)) {
+                return in.getNumberValue();
+            }
+            BigDecimal number = in.getDecimalValue();
+            // Only a double has a negative zero.
+            return number.signum() == 0 && in.getText().startsWith("-") ? (Number) (-0.0) : number;
+        }
+    }
 
     @Override
     public SchemaType type() {

@@ -65,10 +65,7 @@ record Mapping(
                     BigDecimal.class,
                     asText(
                             "decimal-string",
-                            value -> new BigDecimal(
-                                    value instanceof Number && !(value instanceof Double)
-                                            ? value.toString()
-                                            : text(value)),
+                            Mapping::decimal,
                             value -> value.getClass() == BigDecimal.class && ((BigDecimal) value).precision() <= 400)),
             Map.entry(
                     Instant.class,
@@ -209,7 +206,21 @@ record Mapping(
         return number.floatValue();
     }
 
+    /** A double other than zero has been rounded. */
+    private static BigDecimal decimal(Object value) {
+        boolean isExact = value instanceof Double number ? number == 0 : value instanceof Number;
+        return new BigDecimal(isExact ? value.toString() : text(value));
+    }
+
+    /** JSON Schema counts 5.0 as an integer. */
     private static long whole(Object value) {
+        if (value instanceof BigDecimal number) {
+            try {
+                return number.longValueExact();
+            } catch (ArithmeticException e) {
+                throw new IllegalArgumentException("expected Long, but found " + number, e);
+            }
+        }
         return value instanceof Integer number ? number : expect(Long.class, value);
     }
 

@@ -18,6 +18,7 @@ import io.splashdam.schemas.format.ProtobufSchema;
 import io.splashdam.schemas.format.SchemaType;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
@@ -313,6 +314,19 @@ class SchemaSerdesTest {
         var file = (ProtobufSchema)
                 SchemaType.PROTOBUF.parse("syntax = 'proto3'; message Total { " + type + " cents = 1; }", Map.of());
         return (SchemaSerde<?>) SchemaSerdes.protobuf(file.message("Total"));
+    }
+
+    record Priced(BigDecimal price, long count, double change) {}
+
+    @ParameterizedTest
+    @ValueSource(strings = {"19.99", "12345678901234567.890", "1E+3"})
+    void aNumberOfJsonIsReadAsAnExactDecimal(String price) {
+        Serde<JsonNode> trees = inMemory(SchemaSerdes.json("{}"));
+        int id = WireFormat.id(trees.serializer().serialize("t", new DecimalNode(BigDecimal.ONE)));
+        byte[] json = ("{\"price\":" + price + ",\"count\":5.0,\"change\":-0.0}").getBytes(StandardCharsets.UTF_8);
+
+        assertThat(of("json", Priced.class).deserialize("t", WireFormat.of(id, json)))
+                .isEqualTo(new Priced(new BigDecimal(price), 5, -0.0));
     }
 
     @Test
