@@ -79,7 +79,7 @@ public record PipelineSummary(
      * @param notes the parts of {@code out} that are {@code kept_no_partner} or {@code filtered_as_deletion}
      * @param unmatchedLeftKeys up to three keys of the left side of a join that have no partner. Text is in single quotes
      * @param unmatchedRightKeys the same for the right side of a join of two streams, or of two tables by their keys
-     * @param warning says that a join has matched nothing, with a key from each side; otherwise empty
+     * @param warning says that a join has matched nothing, with a key from each side, or has a line for each field of a class that an input lacks; otherwise empty
      */
     public record Step(
             String application,
@@ -119,7 +119,7 @@ public record PipelineSummary(
                 + stepTable();
     }
 
-    /** Returns a table of the steps whose output differs from their input, or an empty text if there are none. */
+    /** Returns a table of the steps whose output differs from their input, and their warnings. The text is empty if there are none. */
     public String stepTable() {
         return StepTable.of(steps, applications.size() > 1);
     }

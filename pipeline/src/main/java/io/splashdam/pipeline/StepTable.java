@@ -19,11 +19,13 @@ final class StepTable {
             String why = StepReport.explain(step.added(), step.reasons(), step.notes());
             if (!why.isEmpty()) {
                 rows.add(List.of(label, Long.toString(step.in()), Long.toString(step.out()), why));
+            }
+            if (!why.isEmpty() || !step.warning().isEmpty()) {
                 notes.append(note(label, step));
             }
         }
         if (rows.isEmpty()) {
-            return "";
+            return notes.toString();
         }
         rows.add(0, List.of("STEP", "IN", "OUT", "WHY"));
         return aligned(rows) + notes;
@@ -40,7 +42,10 @@ final class StepTable {
 
     private static String note(String label, Step step) {
         if (!step.warning().isEmpty()) {
-            return "warning: " + label + " " + step.warning() + "\n";
+            return step.warning()
+                    .lines()
+                    .map(line -> "warning: " + label + " " + line + "\n")
+                    .collect(Collectors.joining());
         }
         return examples(label, "left", step.unmatchedLeftKeys()) + examples(label, "right", step.unmatchedRightKeys());
     }

@@ -513,8 +513,8 @@ class ChangedTopologyIT {
     /** The first version of a stored class. */
     record Total(long sum) {}
 
-    /** A later version. */
-    record Renamed(long total) {}
+    /** A later version that cannot read the first one. */
+    record Nested(Total sum) {}
 
     /** A later version that reads the first one too. */
     record Aliased(@JsonAlias("sum") long total) {}
@@ -531,7 +531,7 @@ class ChangedTopologyIT {
     @Test
     void unreadableEntryStopsTheApplicationWhateverTheHandlersSay() throws Exception {
         run(1, totals(JsonSerde.of(Total.class), new Total(1)));
-        Consumer<StreamsBuilder> changed = totals(JsonSerde.of(Renamed.class), new Renamed(1));
+        Consumer<StreamsBuilder> changed = totals(JsonSerde.of(Nested.class), new Nested(new Total(1)));
         String accept = proposed("state.changes.allow", refusal(changed));
         rig.lines.writeByKey("in", "k", "2");
 

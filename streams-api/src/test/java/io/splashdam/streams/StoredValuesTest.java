@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
@@ -23,6 +26,8 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies in whole topologies that a value behaves after a store as it did before, or is refused (ADR 180). */
 class StoredValuesTest {
@@ -63,7 +68,7 @@ class StoredValuesTest {
         OPEN
     }
 
-    private final StreamsBuilder builder = new StreamsBuilder().withTypes(StoredValuesTest.class);
+    private final StreamsBuilder builder = new StreamsBuilder().withTypes(StoredValuesTest.class, Wallet.class);
     private final KStream<String, Long> numbers = builder.stream("in", Consumed.of(Long.class));
 
     private TopologyTestDriver run(long... inputs) {
@@ -205,6 +210,127 @@ class StoredValuesTest {
                                     "{\"@type\":\"Withdrawal\",\"account\":\"a\",\"cents\":5}",
                                     new Entry(events.get(1))),
                             KeyValue.pair("{\"account\":\"a\"}", new Entry(events.get(2))));
+        }
+    }
+
+    record Money(long amount, boolean open) {
+        public long getAmount() {
+            return amount / 100;
+        }
+
+        public boolean isOpen() {
+            return !open;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRecordIsStoredWithItsComponentsWhateverItsGettersReturn(boolean hasSerde) {
+        numbers.groupByKey()
+                .aggregate(
+                        () -> new Money(0, true),
+                        (key, cents, sum) -> new Money(sum.amount() + cents, sum.open()),
+                        Materialized.with(null, hasSerde ? JsonSerde.of(Money.class) : null))
+                .toStream()
+                .to("out");
+
+        assertThat(lastOutput(1_000, 2_000, 500)).isEqualTo("{\"amount\":3500,\"open\":true}");
+    }
+
+    record Euros(long amount) {
+        @JsonProperty
+        public long getAmount() {
+            return amount / 100;
+        }
+    }
+
+    record Mean(long sum, long count) {
+        public long getAverage() {
+            return sum / count;
+        }
+    }
+
+    static final class Wallet {
+        private long amount;
+
+        public long getAmount() {
+            return amount / 100;
+        }
+    }
+
+    @Test
+    void anAnnotatedGetterDoesNotChangeAStoredValue() {
+        numbers.groupByKey()
+                .aggregate(() -> new Euros(0), (key, cents, sum) -> new Euros(sum.amount() + cents))
+                .toStream()
+                .mapValues(sum -> "" + sum.amount())
+                .to("out");
+
+        assertThat(lastOutput(1_000, 2_000, 500)).isEqualTo("3500");
+    }
+
+    @Test
+    void aGetterThatFailsDoesNotPreventStoring() {
+        numbers.groupByKey()
+                .aggregate(() -> new Mean(0, 0), (key, cents, sum) -> new Mean(sum.sum() + cents, 0))
+                .toStream()
+                .mapValues(sum -> "" + sum.sum())
+                .to("out");
+
+        assertThat(lastOutput(1_000, 2_000, 500)).isEqualTo("3500");
+    }
+
+    @Test
+    void theGetterOfAPlainClassDoesNotChangeAStoredValue() {
+        numbers.groupByKey()
+                .aggregate(Wallet::new, (key, cents, sum) -> {
+                    sum.amount += cents;
+                    return sum;
+                })
+                .toStream()
+                .mapValues(sum -> "" + sum.amount)
+                .to("out");
+
+        assertThat(lastOutput(1_000, 2_000, 500)).isEqualTo("3500");
+    }
+
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+    @JsonSubTypes(@JsonSubTypes.Type(value = Click.class, name = "click"))
+    interface Action {}
+
+    record Click(long at) implements Action {}
+
+    @Test
+    void elementsKeepTheirTypesInATopic() {
+        numbers.mapValues(at ->
+                        List.of(new Click(at), Map.of("a", new Closed("b")), new Pair<>(new Click(at), new Object[] {
+                            new Click(at), 1
+                        })))
+                .to("out");
+
+        assertThat(lastOutput(1).replace('"', '\''))
+                .isEqualTo("[{'kind':'click','at':1},{'a':{'@type':'Closed','account':'b'}},"
+                        + "{'first':{'kind':'click','at':1},'second':[{'kind':'click','at':1},1]}]");
+    }
+
+    private String lastOutput(long... inputs) {
+        try (var driver = run(inputs)) {
+            return driver.createOutputTopic("out", TEXT, TEXT)
+                    .readKeyValuesToMap()
+                    .get("a");
+        }
+    }
+
+    record Price(String item, long cents) {}
+
+    @Test
+    void aRowThatIsOnlyCopiedIntoAStoreDoesNotGetAZeroForAMissingPrimitive() {
+        builder.table("prices", Consumed.of(Price.class), Materialized.as("prices"));
+
+        try (var driver = run()) {
+            assertThatThrownBy(
+                            () -> driver.createInputTopic("prices", TEXT, TEXT).pipeInput("a", "{\"item\":\"tea\"}"))
+                    .hasStackTraceContaining("the primitive field cents is missing");
         }
     }
 }

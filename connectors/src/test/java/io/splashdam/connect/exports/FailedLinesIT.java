@@ -160,9 +160,20 @@ class FailedLinesIT {
                     .filteredOn(line -> line.contains("no column"))
                     .singleElement()
                     .asString()
-                    .contains("orders.csv", "no column for city in", "Sparse");
+                    .contains("orders.csv", "no column for Sparse.city in", "Sparse");
         }
         assertThat(read("copies")).map(ConsumerRecord::value).containsExactly("{\"note\":\"a\"}", "{\"note\":\"b\"}");
+    }
+
+    @Test
+    void aMisspelledColumnFailsAtTheFirstRow() throws IOException {
+        PipelineBuilder pipeline = reading(
+                "misspelled",
+                "id,note,ctiy\na,b,Oslo\n",
+                builder ->
+                        builder.stream("misspelled", Consumed.of(Sparse.class)).foreach((id, row) -> {}));
+
+        assertFails(pipeline, "orders.csv line 2", "no column for Sparse.city, but has ctiy");
     }
 
     @Test

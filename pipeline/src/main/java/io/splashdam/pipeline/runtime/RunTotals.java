@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.pipeline.ApplicationTotals;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -30,7 +31,8 @@ final class RunTotals {
             String name = parts.applications().get(i).name();
             ApplicationTotals totals = apps.get(i).totals();
             counts.add(counts(name, apps.get(i)));
-            totals.steps().forEach(step -> steps.add(step(name, step)));
+            Map<String, String> warnings = totals.fieldWarnings();
+            totals.steps().forEach(step -> steps.add(step(name, step, warnings.getOrDefault(step.node(), ""))));
             totals.waitingResults()
                     .forEach((node, results) -> waiting.add(new Waiting(
                             name,
@@ -51,7 +53,7 @@ final class RunTotals {
                 List.copyOf(steps));
     }
 
-    private static Step step(String application, StepReport step) {
+    private static Step step(String application, StepReport step, String fieldWarnings) {
         return new Step(
                 application,
                 step.name(),
@@ -63,7 +65,7 @@ final class RunTotals {
                 step.notes(),
                 step.join().leftKeys(),
                 step.join().rightKeys(),
-                step.warning(true));
+                (step.warning(true) + "\n" + fieldWarnings).strip());
     }
 
     private static Counts counts(String name, ManagedApplication app) {

@@ -1,6 +1,5 @@
 package io.splashdam.samples.flights;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.kstream.Consumed;
@@ -26,7 +25,6 @@ public final class Flights {
     public record Flight(String id, String date, int delay, int distance, String origin, String destination) {}
 
     /** Represents a row of the airports file, which may contain further columns. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
     public record Airport(String iata, String name, String city, String state) {}
 
     /** Represents a row of the database table. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
@@ -26,20 +27,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a JSON object if ignoring its unknown fields could lose a value. That is the case if a primitive field is
- * missing, or if one field is missing while another is unknown, as after a field has been renamed. A missing field first
- * takes the value of an unknown one that {@linkplain FieldNames fits its name}. Thread-safe.
+ * Matches the fields of a JSON object with those of its class (ADR 229). An unknown field is ignored, unless it {@linkplain
+ * FieldNames fits the name} of a missing one. A missing field is like null, so a primitive one is refused if the reader has
+ * {@code FAIL_ON_NULL_FOR_PRIMITIVES}. A field that occurs twice is always refused. Thread-safe.
  */
 // A mapper's deserializers are never serialized.
 @SuppressWarnings("serial")
 final class CheckedFields extends DelegatingDeserializer {
-    /** The attribute of a reader with a {@code Consumer<String>} of the missing fields that are not declared as optional. */
-    static final Object MISSING = new Object();
-
     /** The index of a name that the class knows, but does not read. */
     private static final int IGNORED = -1;
 
@@ -52,13 +49,19 @@ final class CheckedFields extends DelegatingDeserializer {
 
     private volatile @Nullable Fields fields;
 
-    private record Field(String name, boolean isRequired, boolean isOptional) {}
+    /** Receives each field of each class that is read. A reader has it as the attribute {@code Listener.class}. */
+    interface Listener {
+        /** @param unknown the names in the object that the class does not have */
+        void onField(Class<?> owner, Field field, boolean isPresent, List<String> unknown);
+    }
+
+    /** @param isOptional true if the class declares that the field may be missing */
+    record Field(String name, boolean isPrimitive, boolean isOptional) {}
 
     private record Fields(
             List<Field> all,
             Map<String, Integer> indexes,
             FieldNames similar,
-            boolean expectsUnknown,
             Map<SettableBeanProperty, AnnotatedMember> optionals,
             @Nullable RecordReader shortcut) {}
 
@@ -151,20 +154,17 @@ final class CheckedFields extends DelegatingDeserializer {
                     property.findAliases(config).forEach(alias -> indexes.put(alias.getSimpleName(), all.size()));
                     all.add(new Field(
                             property.getName(),
-                            property.getType().isPrimitive() && !mayBeMissing(property),
-                            property.getType().hasRawClass(Optional.class)));
+                            property.getType().isPrimitive(),
+                            property.getType().hasRawClass(Optional.class) || mayBeMissing(property)));
                 }
             });
-            boolean expectsUnknown =
-                    (ignored != null && ignored.getIgnoreUnknown()) || bean.findAnySetterAccessor() != null;
             return new Fields(
                     all,
                     indexes,
                     // A class with a setter for unknown fields expects them there.
                     new FieldNames(bean.findAnySetterAccessor() == null ? indexes : Map.of()),
-                    expectsUnknown,
                     optionals(),
-                    isOriginal ? RecordReader.of(_delegatee, config, expectsUnknown) : null);
+                    isOriginal ? RecordReader.of(_delegatee, config) : null);
         }
     }
 
@@ -205,7 +205,8 @@ final class CheckedFields extends DelegatingDeserializer {
         private final Fields known;
         private final DeserializationContext context;
         private final boolean[] isPresent;
-        private @Nullable String unknown;
+        private final @Nullable Listener listener;
+        private final List<String> unknown = new ArrayList<>();
         private int depth = 1;
         private boolean isRenamed;
 
@@ -213,6 +214,7 @@ final class CheckedFields extends DelegatingDeserializer {
             super(in);
             this.known = known;
             this.context = context;
+            this.listener = (Listener) context.getAttribute(Listener.class);
             this.isPresent = new boolean[known.all().size()];
             if (!in.hasToken(JsonToken.START_OBJECT)) {
                 note(in.currentToken());
@@ -261,7 +263,9 @@ final class CheckedFields extends DelegatingDeserializer {
                 renameRest();
                 noteField(currentName());
             } else if (index == null) {
-                unknown = unknown == null ? name : unknown;
+                if (listener != null) {
+                    unknown.add(name);
+                }
             } else if (index != IGNORED) {
                 if (isPresent[index]) {
                     refuse("the field " + known.all().get(index).name() + " occurs twice");
@@ -320,30 +324,16 @@ final class CheckedFields extends DelegatingDeserializer {
         }
 
         private void checkMissing() throws IOException {
+            boolean needsPrimitives = context.isEnabled(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
             for (int i = 0; i < isPresent.length; i++) {
                 Field field = known.all().get(i);
-                if (isPresent[i]) {
-                    continue;
+                if (!isPresent[i] && needsPrimitives && field.isPrimitive() && !field.isOptional()) {
+                    refuse("the primitive field " + field.name() + " is missing; use a class such as Long if it is"
+                            + " optional, or add @JsonAlias if it has another name");
                 }
-                if (field.isRequired()) {
-                    refuse("the primitive field " + field.name() + " is missing; add @JsonAlias with its old name if it"
-                            + " was renamed, or use a class such as Long if it is optional");
+                if (listener != null) {
+                    listener.onField(handledType(), field, isPresent[i], unknown);
                 }
-                if (unknown != null && !known.expectsUnknown()) {
-                    refuse("the field " + field.name() + " is missing while " + unknown + " is unknown; add @JsonAlias"
-                            + " with its old name if it was renamed, or @JsonIgnoreProperties(ignoreUnknown = true) to "
-                            + handledType().getSimpleName() + " if it is optional");
-                }
-                if (!field.isOptional() && !known.expectsUnknown()) {
-                    reportMissing(field.name());
-                }
-            }
-        }
-
-        @SuppressWarnings("unchecked")
-        private void reportMissing(String name) {
-            if (context.getAttribute(MISSING) instanceof Consumer<?> listener) {
-                ((Consumer<String>) listener).accept(name);
             }
         }
 

@@ -105,7 +105,7 @@ final class FlatRecordReader {
         }
         var values = new Object[scalars.length];
         long present = 0;
-        boolean hasUnknown = false;
+
         int name = -1;
         do {
             name = readName(in, name + 1);
@@ -113,15 +113,14 @@ final class FlatRecordReader {
                 return null;
             }
             int component = names[name].component;
-            if (component == UNKNOWN) {
-                hasUnknown = true;
-            } else if ((present & 1L << component) == 0 && readValue(in, component, values)) {
+            if (component != UNKNOWN) {
+                if ((present & 1L << component) != 0 || !readValue(in, component, values)) {
+                    return null;
+                }
                 present |= 1L << component;
-            } else {
-                return null;
             }
         } while (in.skip(','));
-        boolean isComplete = Long.bitCount(present) == values.length || mayLackRest(present, hasUnknown);
+        boolean isComplete = Long.bitCount(present) == values.length || mayLackRest(present);
         return isComplete && in.skip('}') && in.isAtEnd() ? rules.create(values) : null;
     }
 
@@ -154,9 +153,10 @@ final class FlatRecordReader {
         return values[component] != null;
     }
 
-    private boolean mayLackRest(long present, boolean hasUnknown) {
+    /** A missing primitive is left to Jackson, because it is 0 only in stored values. */
+    private boolean mayLackRest(long present) {
         for (int component = 0; component < scalars.length; component++) {
-            if ((present & 1L << component) == 0 && !rules.mayLack(component, hasUnknown)) {
+            if ((present & 1L << component) == 0 && !rules.mayLack(component, true)) {
                 return false;
             }
         }

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.ExpectedField;
 import io.splashdam.streams.engine.metrics.SerdeMeter;
 import io.splashdam.streams.engine.serde.CheckedJson;
 import io.splashdam.streams.engine.serde.Codec;
@@ -37,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Consumer;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +48,9 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private final ObjectReader reader;
     private final ObjectWriter writer;
     private final boolean isOfKeys;
+
+    /** The codec of inputs and outputs, which writes the same bytes. It is this codec, unless this one reads stored values. */
+    private final JsonCodec<T> ofTopics;
 
     /** Reads the same objects faster, but does not explain failures. Null with a mapper of the application. */
     private final @Nullable ObjectReader quickReader;
@@ -62,6 +65,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private volatile @Nullable Codec<T> ofState;
 
     JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules, boolean isOfKeys) {
+        this.ofTopics = this;
         this.isOfKeys = isOfKeys;
         this.type = type;
         this.mapper = mapper;
@@ -75,7 +79,21 @@ final class JsonCodec<T> implements CodecSerde<T> {
         this.roundTrip = hasDefaultRules ? null : RoundTrip.never("it has a mapper of the application");
     }
 
-    /** Adds the modules that keep the order of sets, and that convert the classes of Kotlin. */
+    /** Creates the codec of stored values, in which a primitive field that the class has gained is 0. */
+    private JsonCodec(JsonCodec<T> ofTopics) {
+        this.ofTopics = ofTopics;
+        this.isOfKeys = false;
+        this.type = ofTopics.type;
+        this.mapper = ofTopics.mapper;
+        this.writer = ofTopics.writer;
+        this.reader = ofTopics.reader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+        this.quickReader = ofTopics.quickReader == null
+                ? null
+                : ofTopics.quickReader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+        this.roundTrip = ofTopics.roundTrip;
+    }
+
+    /** Adds the modules that keep the order of sets and the classes of elements, and that convert the classes of Kotlin. */
     static ObjectMapper withValueModules(ObjectMapper mapper) {
         return mapper.registerModules(ValueModules.create());
     }
@@ -96,8 +114,23 @@ final class JsonCodec<T> implements CodecSerde<T> {
 
     @Override
     public Codec<T> forState() {
-        Codec<T> known = ofState;
-        return known != null ? known : createForState();
+        Codec<T> known = ofTopics.ofState;
+        return known != null ? known : ofTopics.createForState();
+    }
+
+    @Override
+    public Codec<T> format() {
+        return ofTopics;
+    }
+
+    @Override
+    public Codec<T> forInput() {
+        return ofTopics;
+    }
+
+    @Override
+    public Codec<T> forOutput() {
+        return ofTopics;
     }
 
     /** Synchronized, because the engine compares codecs. A mapper of the application is trusted, as any other serde is. */
@@ -105,15 +138,20 @@ final class JsonCodec<T> implements CodecSerde<T> {
         if (ofState == null) {
             JsonDoubts doubts =
                     quickReader == null ? null : new JsonDoubts(type, mapper, JacksonAnnotations::mayLoseValues);
+            JsonCodec<T> stored = isOfKeys ? this : new JsonCodec<>(this);
             ofState = doubts == null || doubts.isAlwaysPreserved()
-                    ? this
-                    : new CheckedJson<>(this, type, doubts, isOfKeys);
+                    ? stored
+                    : new CheckedJson<>(stored, type, doubts, isOfKeys);
         }
         return ofState;
     }
 
     @Override
-    public synchronized JsonCodec<T> forKeys() {
+    public JsonCodec<T> forKeys() {
+        return ofTopics.createForKeys();
+    }
+
+    private synchronized JsonCodec<T> createForKeys() {
         if (ofKeys == null) {
             ofKeys = isOfKeys ? this : new JsonCodec<>(type, mapper, quickReader != null, true);
         }
@@ -207,14 +245,17 @@ final class JsonCodec<T> implements CodecSerde<T> {
     }
 
     @Override
-    public List<String> missingFields(byte[] bytes, int at, int length) {
-        List<String> missing = new ArrayList<>();
+    public List<ExpectedField> expectedFields(byte[] bytes, int at, int length) {
+        List<ExpectedField> fields = new ArrayList<>();
+        CheckedFields.Listener listener = (owner, field, isPresent, unknown) ->
+                fields.add(new ExpectedField(owner, field.name(), field.isOptional(), isPresent, unknown));
         try {
-            parse(reader.withAttribute(CheckedFields.MISSING, (Consumer<String>) missing::add), bytes, at, length);
-        } catch (IOException e) {
-            throw unreadable(e.getMessage(), e);
+            parse(reader.withAttribute(CheckedFields.Listener.class, listener), bytes, at, length);
+            return fields;
+        } catch (IOException | RuntimeException e) {
+            // The operator that needs the value reports the failure.
+            return List.of();
         }
-        return missing;
     }
 
     @Override

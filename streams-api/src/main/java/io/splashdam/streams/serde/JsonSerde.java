@@ -24,9 +24,7 @@ import org.apache.kafka.common.serialization.Serializer;
  * <p>JSON that would be read with a wrong or lost value causes a {@link SerializationException}:
  *
  * <ul>
- *   <li>a primitive field that is missing or null
- *   <li>a missing field together with an unknown one, because it may have been renamed. {@code @JsonAlias} reads the
- *       old name, and {@code @JsonIgnoreProperties(ignoreUnknown = true)} accepts such objects
+ *   <li>a primitive field that is missing or null in an input. In a stored value, a field that the class has gained is 0
  *   <li>a fraction for an integer, a number outside the range of its type, or a number for an enum or a time
  *   <li>a time without a zone for an {@code Instant}, or a time with a zone for a {@code LocalDateTime}
  *   <li>a field that occurs twice, or text after the end of the value
@@ -71,6 +69,7 @@ public final class JsonSerde<T> implements Serde<T> {
         IsoTimes.addTo(module);
         ObjectMapper mapper = JsonMapper.builder()
                 .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+                .accessorNaming(new RecordAccessors())
                 .build()
                 .registerModules(module, new Optionals())
                 .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

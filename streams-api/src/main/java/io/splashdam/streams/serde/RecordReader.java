@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.deser.BeanDeserializer;
 import com.fasterxml.jackson.databind.deser.CreatorProperty;
@@ -35,13 +36,9 @@ final class RecordReader {
     private final SerializableString[] names;
     private final Map<String, Integer> indexes;
     private final FieldNames similar;
-    private final boolean expectsUnknown;
 
     private RecordReader(
-            ValueInstantiator constructor,
-            List<SettableBeanProperty> components,
-            Map<String, Integer> indexes,
-            boolean expectsUnknown) {
+            ValueInstantiator constructor, List<SettableBeanProperty> components, Map<String, Integer> indexes) {
         this.constructor = constructor;
         this.components = components.toArray(SettableBeanProperty[]::new);
         this.names = components.stream()
@@ -49,12 +46,10 @@ final class RecordReader {
                 .toArray(SerializableString[]::new);
         this.indexes = indexes;
         this.similar = new FieldNames(indexes);
-        this.expectsUnknown = expectsUnknown;
     }
 
     /** Returns null unless the deserializer only passes each field to the constructor of a record. */
-    static @Nullable RecordReader of(
-            JsonDeserializer<?> general, DeserializationConfig config, boolean expectsUnknown) {
+    static @Nullable RecordReader of(JsonDeserializer<?> general, DeserializationConfig config) {
         Class<?> type = general.handledType();
         if (!(general instanceof BeanDeserializer bean)
                 || !type.isRecord()
@@ -76,7 +71,7 @@ final class RecordReader {
             }
         }
         return components.size() == bean.getPropertyCount()
-                ? new RecordReader(bean.getValueInstantiator(), components, indexes, expectsUnknown)
+                ? new RecordReader(bean.getValueInstantiator(), components, indexes)
                 : null;
     }
 
@@ -99,13 +94,13 @@ final class RecordReader {
             throws IOException {
         boolean[] isPresent = new boolean[values.length];
         Arrays.fill(isPresent, 0, inOrder, true);
-        boolean hasUnknown = false;
+
         for (; !in.hasToken(JsonToken.END_OBJECT); in.nextToken()) {
             expect(in.hasToken(JsonToken.FIELD_NAME));
             Integer index = indexOf(in.currentName());
             in.nextToken();
             if (index == null) {
-                hasUnknown = true;
+
                 // The general code may copy the value too, which finds more damage than skipping it.
                 context.bufferAsCopyOfValue(in);
             } else {
@@ -116,7 +111,7 @@ final class RecordReader {
         }
         for (int i = 0; i < values.length; i++) {
             if (!isPresent[i]) {
-                expect(mayLack(i, hasUnknown));
+                expect(mayLack(i, context.isEnabled(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)));
                 values[i] = components[i].getNullValueProvider().getAbsentValue(context);
             }
         }
@@ -127,10 +122,10 @@ final class RecordReader {
         return Arrays.asList(components);
     }
 
-    /** Returns true if an object may lack a component. An unknown field could be that component under another name. */
-    boolean mayLack(int component, boolean hasUnknown) {
-        boolean mayBeRenamed = hasUnknown && !expectsUnknown;
-        return !mayBeRenamed && !components[component].getType().isPrimitive() && !components[component].isRequired();
+    /** Returns true if an object may lack a component. */
+    boolean mayLack(int component, boolean needsPrimitives) {
+        return !components[component].isRequired()
+                && !(needsPrimitives && components[component].getType().isPrimitive());
     }
 
     /** Calls the constructor of the record. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.splashdam.streams.engine.serde.CheckedJson;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import java.math.BigDecimal;
@@ -88,7 +89,7 @@ class ExportedValuesTest {
     void aStoreNeedNotReadBackATimeWithADeclaredZone() {
         Codec<Berlin> codec = Codecs.forStore(JsonSerde.of(Berlin.class), "");
 
-        assertThat(codec.forState()).isSameAs(codec);
+        assertThat(codec.forState()).isNotInstanceOf(CheckedJson.class);
     }
 
     record Patterns(
@@ -236,7 +237,7 @@ class ExportedValuesTest {
         refused(Item.class, "{'unit_price':1,'Unit Price':2,'id':1}", "unit_price", "Unit Price", "@JsonProperty");
         refused(Twins.class, "{'user_name':'a'}", "user_name", "userName", "username");
         refused(Item.class, "{'unit_price':1,'_id':1}", "the primitive field id is missing");
-        refused(Item.class, "{'unit_prize':1,'ID':1}", "unitPrice is missing while unit_prize is unknown");
+        assertThat(read(Item.class, "{'unit_prize':1,'ID':1}").unitPrice()).isNull();
     }
 
     @Test

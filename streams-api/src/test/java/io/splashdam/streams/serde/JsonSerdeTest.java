@@ -182,18 +182,21 @@ class JsonSerdeTest {
         assertThat(read(Sum.class, "{'x':{'total':[1]},'place':'a','y':[{}],'total':2}"))
                 .isEqualTo(new Sum("a", 2));
         assertThat(read(Sum.class, "{'total':2}").place()).isNull();
+        assertThat(read(Sum.class, "{'town':'a','total':2}").place()).isNull();
+        assertThat(read(Shape.class, "{'color':'red','type':'circle','radius':1}"))
+                .extracting("colour")
+                .isNull();
         assertThat(read(Tolerant.class, "{'x':1,'total':2}").place()).isNull();
     }
 
     @Test
-    void aRenamedFieldIsRefusedUntilItHasAnAlias() {
+    void aMissingPrimitiveIsRefusedUntilItHasAnAlias() {
         refused(Sum.class, "{'place':'a','sum':2}", "the primitive field total is missing");
         refused(Tolerant.class, "{'place':'a','sum':2}", "the primitive field total is missing");
-        refused(Sum.class, "{'town':'a','total':2}", "the field place is missing while town is unknown");
+
         refused(Bean.class, "{'number':2,'rare':1}", "the primitive field count is missing");
         refused(Tree.class, "{'children':[{'sum':{'place':'a'}}]}", "at /children/0/sum: the primitive field total");
         refused(Shape.class, "{'type':'circle'}", "the primitive field radius is missing");
-        refused(Shape.class, "{'color':'red','type':'circle','radius':1}", "colour is missing while color is unknown");
 
         assertThat(read(Renamed.class, "{'place':'a','total':2}")).isEqualTo(new Renamed("a", 2));
     }

@@ -341,6 +341,16 @@ public final class ChangeCheck {
                 changed.put(side.id(), side.entry());
             }
         }
+        StoreClasses classes = store.classes();
+        if (classes != null) {
+            definition = classes.record(definition, stored.definition(name), stored.schemas());
+            if (classes.hasOldJson(definition)) {
+                settings.serdes().registry().onOldValues(store.name());
+            }
+            if (!stored.schemas().containsKey(classes.id())) {
+                changed.put(classes.id(), classes.entry());
+            }
+        }
         changed.put(name, definition);
     }
 

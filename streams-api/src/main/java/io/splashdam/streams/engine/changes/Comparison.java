@@ -74,13 +74,14 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         StoreDefinition before = stored.definition(name);
         Set<String> lost = new TreeSet<>(before.types());
         lost.removeAll(store.definition().types());
-        if (lost.isEmpty()) {
-            return Stream.empty();
-        }
-        boolean mayHoldOne = !stored.changelogs().contains(name)
+        return !lost.isEmpty() && mayHold(name, lost) ? Stream.of(StoreDefinition.TYPES) : Stream.empty();
+    }
+
+    /** Returns true if a store may have entries with one of some tags, or may still receive such records. */
+    private boolean mayHold(String storedName, Set<String> tags) {
+        return !stored.changelogs().contains(storedName)
                 || stored.usedRepartitions().stream().anyMatch(stored.hasUnread())
-                || stored.holdsClass().test(name, lost);
-        return mayHoldOne ? Stream.of(StoreDefinition.TYPES) : Stream.empty();
+                || stored.holdsClass().test(storedName, tags);
     }
 
     /** Returns the changes of all stores whose entries another number of tasks has written. */
@@ -193,12 +194,18 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 store.name());
     }
 
-    /** Returns null if the schemas fit the entries. Keys with another schema would find no entry, so that cannot be confirmed. */
+    /** Returns null if the schemas and classes fit the entries. Keys with another schema would find no entry, so that cannot be confirmed. */
     private @Nullable StateChange ofSchemas(DeclaredState.Store store, StoreDefinition before, List<String> others) {
         List<String> changes = new ArrayList<>(others);
         boolean hasOtherKeys = false;
         for (StoreSchemas side : store.schemas()) {
             hasOtherKeys |= changes.addAll(side.change(before, stored.schemas()).toList()) && side.isOfKeys();
+        }
+        if (store.classes() != null) {
+            String name = names.storedName(store.name());
+            store.classes()
+                    .change(before, stored.schemas(), tags -> mayHold(name, tags))
+                    .forEach(changes::add);
         }
         if (changes.size() == others.size()) {
             return null;

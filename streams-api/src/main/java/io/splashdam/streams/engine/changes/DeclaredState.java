@@ -53,6 +53,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
      * @param unordered if it has windows: the repartition topics before it that have no order, or have one only in memory
      * @param topicsOfTask the topics directly before it, by their names in the topology
      * @param schemas of its keys and its values, as far as their serdes have one
+     * @param classes of its values; null unless they are written as JSON
      * @param isRoutedByKey true if the planner brings all records of its tasks to the entries with their keys
      */
     record Store(
@@ -65,6 +66,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             int subTopology,
             List<String> topicsOfTask,
             List<StoreSchemas> schemas,
+            @Nullable StoreClasses classes,
             boolean isRoutedByKey) {
         String label() {
             return call.isEmpty() ? name : name + " of " + call;
@@ -200,6 +202,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 part.id(),
                 meaning.topicsOfTask().toList(),
                 schemas(topology.storeSerdes(spec.name()), part.storesByKey().contains(spec.name()), settings.serdes()),
+                StoreClasses.of(values(topology.storeSerdes(spec.name()), settings.serdes())),
                 part.storesByKey().contains(spec.name())
                         && part.sources().stream().anyMatch(source -> !(source.route() instanceof KeyRoute.Direct))
                         && !fields.getOrDefault(StoreDefinition.LOOKUPS, "").contains(Placement.PARTITIONER)
@@ -214,18 +217,20 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
 
     private static List<StoreSchemas> schemas(StoreSerdes serdes, boolean isByKey, DefaultSerdes defaults) {
         Serde<?> keys = serdes.key() != null ? serdes.key() : defaults.key();
-        Serde<?> values = serdes.value() != null ? serdes.value() : defaults.value();
-        Serde<?> rowKeys = null;
-        if (values instanceof RowSerde<?, ?> rows) {
-            rowKeys = defaults.keyOrDefault(rows.keys());
-            values = rows.values() != null ? rows.values() : defaults.value();
-        }
+        Serde<?> values = values(serdes, defaults);
+        Serde<?> rowKeys = serdes.value() instanceof RowSerde<?, ?> rows ? defaults.keyOrDefault(rows.keys()) : null;
         return Stream.of(
                         StoreSchemas.of(StoreDefinition.KEYS, isByKey, keys, defaults.registry()),
                         StoreSchemas.of("row." + StoreDefinition.KEYS, false, rowKeys, defaults.registry()),
                         StoreSchemas.of(StoreDefinition.VALUES, false, values, defaults.registry()))
                 .flatMap(side -> side)
                 .toList();
+    }
+
+    /** Returns the serde of the values of a store, or that of the values in its rows. */
+    private static @Nullable Serde<?> values(StoreSerdes serdes, DefaultSerdes defaults) {
+        Serde<?> chosen = serdes.value() instanceof RowSerde<?, ?> rows ? rows.values() : serdes.value();
+        return chosen != null ? chosen : defaults.value();
     }
 
     private static Map<String, String> fields(StoreSpec spec, StoreSerdes serdes, DefaultSerdes defaults) {

@@ -24,7 +24,7 @@ public final class StoreDefinitions {
     /** The key of the {@link TopologySummary} of an application with {@code ordered.topics}. */
     public static final String SUMMARY = "@outline";
 
-    /** Begins the keys of the entries that contain the schemas of stores. */
+    /** Begins the keys of the entries that contain the schemas of stores, or the shapes of their classes. */
     public static final String SCHEMA = "@schema-";
 
     /** Begins the keys of the entries for the steps that fill new stores, and for their progress. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.dsl;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.type.TypeFactory;
@@ -109,7 +110,11 @@ final class DeclaredTypes {
     }
 
     private static Stream<Type> partsOfClass(Class<?> type) {
-        return Stream.concat(fields(type), Stream.of(type.getDeclaredClasses()).filter(Kotlin::isDataClass));
+        Stream<Type> subtypes = Stream.ofNullable(type.getAnnotation(JsonSubTypes.class))
+                .flatMap(all -> Stream.of(all.value()))
+                .map(JsonSubTypes.Type::value);
+        return Stream.of(fields(type), Stream.of(type.getDeclaredClasses()).filter(Kotlin::isDataClass), subtypes)
+                .flatMap(each -> each);
     }
 
     private static Stream<JavaType> fields(Class<?> type) {

@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.serde.CheckedJson;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.JsonClass;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.task.PartitionHash;
@@ -20,7 +21,6 @@ import io.splashdam.streams.kstream.Ranked;
 import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.internals.SessionWindow;
 import io.splashdam.streams.kstream.internals.WindowSize;
-import io.splashdam.streams.serde.JsonSerde;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -127,19 +128,19 @@ public final class TaggedCodec implements CodecSerde<Object> {
         Form form = form(type);
         if (form.isOpen && form.parts != null) {
             writeParts(form.parts.split().apply(value), false, into);
-        } else if (!(form.plain.forState() instanceof CheckedJson<Object> json)) {
-            form.plain.serialize(value, into);
-        } else if (isKey || form.parts == null) {
+        } else if (!isKey && form.parts != null) {
+            writeJsonOrFields(value, form.plain.forState(), form.parts, into);
+        } else if (form.plain.forState() instanceof CheckedJson<Object> json) {
             // A key has one form, so that its bytes never change.
             json.write(value, json.doubt(value), into);
         } else {
-            writeJsonOrFields(value, json, form.parts, into);
+            form.plain.serialize(value, into);
         }
     }
 
     /** Tries the form that is more likely to work first. If both fail, the error of the fields has the better remedy. */
-    private void writeJsonOrFields(Object value, CheckedJson<Object> json, Composite fields, ByteSink into) {
-        Doubt doubt = json.doubt(value);
+    private void writeJsonOrFields(Object value, Codec<Object> json, Composite fields, ByteSink into) {
+        Doubt doubt = json instanceof CheckedJson<Object> checked ? checked.doubt(value) : null;
         boolean isJsonFirst = doubt == null || !doubt.isLikelyLost();
         if (isJsonFirst && tryJson(value, json, doubt, into)) {
             return;
@@ -153,11 +154,16 @@ public final class TaggedCodec implements CodecSerde<Object> {
         }
     }
 
-    private static boolean tryJson(Object value, CheckedJson<Object> json, @Nullable Doubt doubt, ByteSink into) {
+    /** Writing fails if a getter throws an exception, for example that of an average without values. */
+    private static boolean tryJson(Object value, Codec<Object> json, @Nullable Doubt doubt, ByteSink into) {
         try {
-            json.write(value, doubt, into);
+            if (json instanceof CheckedJson<Object> checked) {
+                checked.write(value, doubt, into);
+            } else {
+                json.serialize(value, into);
+            }
             return true;
-        } catch (LostValue e) {
+        } catch (LostValue | SerializationException e) {
             return false;
         }
     }
@@ -232,7 +238,7 @@ public final class TaggedCodec implements CodecSerde<Object> {
             composite = form.parts;
             // The bytes decide, because the form depends on the value. A length begins below any JSON.
             if (composite == null || (rest.hasRemaining() && bytes[rest.position()] >= ' ')) {
-                return form.plain.deserialize(bytes, rest.position(), rest.remaining());
+                return form.plain.forState().deserialize(bytes, rest.position(), rest.remaining());
             }
         }
         List<Object> parts = new ArrayList<>();
@@ -256,7 +262,8 @@ public final class TaggedCodec implements CodecSerde<Object> {
         Serde<?> serde = serdeOf(type);
         Class<?> sealed = SealedTypes.parentOf(type);
         Codec<Object> plain = codec(serde);
-        Composite parts = serde instanceof JsonSerde ? ObjectParts.of(type) : null;
+        JsonClass json = plain.jsonClass();
+        Composite parts = json == null ? null : ObjectParts.of(type, json.mapper());
         // The JSON of a data class has its default values, so only its keys need a fixed form.
         boolean mayBeOpen = parts != null && (isKey || type.isRecord());
         return new Form(
@@ -302,6 +309,13 @@ public final class TaggedCodec implements CodecSerde<Object> {
     /** Returns the classes that the application has declared, and those in them. */
     public List<Class<?>> declaredClasses() {
         return types.declared().toList();
+    }
+
+    /** Returns the {@link #declaredClasses} by the names in their tags. */
+    public Map<String, Class<?>> classesByTag() {
+        Map<String, Class<?>> classes = new HashMap<>();
+        types.declared().forEach(type -> classes.put(types.nameOf(type), type));
+        return classes;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
@@ -25,6 +26,7 @@ public final class AppMeter {
     /** The waiting results of the tasks that their threads ran when they were closed, by task id and node. */
     private final Map<String, Map<String, WaitingResults>> waitingAtClose = new HashMap<>();
 
+    private final Map<String, AbsentFields> absentFields = new ConcurrentHashMap<>();
     private final DropCounts drops;
     private final InputLags lags = new InputLags();
     private final LongAdder commits = new LongAdder();
@@ -61,7 +63,14 @@ public final class AppMeter {
 
     /** Called before the operators of a task are created. */
     public void add(TaskMeter task) {
+        task.shareAbsentFields(absentFields);
         tasks.add(task);
+    }
+
+    /** Returns the warnings of a node about the fields that its records lack, by the labels of the fields. */
+    public Map<String, String> fieldWarnings(String node) {
+        AbsentFields fields = absentFields.get(node);
+        return fields == null ? Map.of() : fields.warnings();
     }
 
     /** Called when a task has been closed. */

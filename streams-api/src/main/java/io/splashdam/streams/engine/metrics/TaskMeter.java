@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.metrics;
 import io.splashdam.broker.console.InstanceReport.Waiting;
 import io.splashdam.broker.console.WaitingResults;
 import io.splashdam.state.store.RawStore;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ public final class TaskMeter {
     private volatile String causeOfWait = "";
     private volatile Map<String, WaitingResults> waitingResults = Map.of();
     private final HotKey hotKey = new HotKey();
+    private Map<String, AbsentFields> absentFields = new HashMap<>();
     private long stragglers;
     private long overtaken;
     private boolean hasMisplacedRecords;
@@ -123,14 +125,13 @@ public final class TaskMeter {
         overtaken += isOvertaken ? 1 : 0;
     }
 
-    /** Warns that a file has no columns for fields of the class that a serde reads. */
-    public void onMissingColumns(String line, String fields, String serde) {
-        log.warn(
-                "{}: the file has no column for {} in the {}, so no row has a value there. Add the column, or declare"
-                        + " the field as an Optional",
-                line,
-                fields,
-                serde);
+    /** Returns the fields that the records of a source lack. The tasks of an instance share the result. */
+    public AbsentFields absentFields(String source) {
+        return absentFields.computeIfAbsent(source, any -> new AbsentFields());
+    }
+
+    void shareAbsentFields(Map<String, AbsentFields> ofInstance) {
+        absentFields = ofInstance;
     }
 
     /** Warns about a record that is in the wrong partition for its join. */

@@ -21,12 +21,14 @@ public final class AppMonitor {
     private final StuckFunctions stuck;
     private final SlowFrames frames;
     private final EmptyJoins joins;
+    private final FieldWarnings fields;
     private final Thread thread;
     private volatile boolean isClosing;
 
     public AppMonitor(
             String applicationId, AppMeter meter, StuckFunctions stuck, Supplier<ProcessorTopology> topology) {
         this.joins = new EmptyJoins(applicationId, () -> StepTotals.of(topology.get(), meter), System.nanoTime());
+        this.fields = new FieldWarnings(applicationId, topology, meter, System.nanoTime());
         this.meter = meter;
         this.stuck = stuck;
         this.frames = new SlowFrames(meter, System.nanoTime());
@@ -64,10 +66,12 @@ public final class AppMonitor {
                 busyNs = progress == before ? busyNs : nowNs;
                 stuck.check(nowNs);
                 joins.check(nowNs, false);
+                fields.check(nowNs, false);
             }
         }
         stuck.check(System.nanoTime());
         joins.check(System.nanoTime(), true);
+        fields.check(System.nanoTime(), true);
     }
 
     /** The interval varies, so that the samples do not fall in step with commits or punctuations. */

@@ -29,6 +29,8 @@ public final class Field {
 
     private @Nullable Object object;
 
+    private boolean isHandedOver;
+
     private Field(@Nullable Object object, byte @Nullable [] bytes, int at, int length, @Nullable Codec<?> codec) {
         this.object = object;
         this.bytes = bytes == null ? NO_BYTES : bytes;
@@ -75,6 +77,7 @@ public final class Field {
             codec = reader;
         }
         object = null;
+        isHandedOver = false;
         at = from;
         length = Math.max(-1, count);
         return this;
@@ -149,10 +152,20 @@ public final class Field {
         return object;
     }
 
-    /** Returns true if the field has bytes that {@code wanted} would write in the same way. */
+    /** Returns true if the field has bytes that {@code wanted} would write in the same way. The caller may then copy them. */
     public boolean hasBytes(Codec<?> wanted) {
         Codec<?> own = codec;
-        return length >= 0 && (own == wanted || (own != null && wanted.format().equals(own.format())));
+        if (length < 0 || own == null) {
+            return false;
+        }
+        boolean fitsOther = own != wanted && wanted.format().equals(own.format());
+        isHandedOver |= fitsOther;
+        return own == wanted || fitsOther;
+    }
+
+    /** Returns true if {@link #hasBytes} has accepted another codec, which will read the bytes by its own rules. */
+    public boolean isHandedOver() {
+        return isHandedOver;
     }
 
     /**

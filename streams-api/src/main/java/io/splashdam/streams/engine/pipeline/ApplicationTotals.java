@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.metrics.AppMeter.Totals;
 import io.splashdam.streams.engine.metrics.DropCounts.LateLoss;
+import io.splashdam.streams.engine.monitor.FieldWarnings;
 import io.splashdam.streams.engine.monitor.StepTotals;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -57,6 +58,11 @@ public final class ApplicationTotals {
 
     public List<StepReport> steps() {
         return StepTotals.of(app.topology(), meter);
+    }
+
+    /** Returns the warnings about fields that the inputs lack, by the nodes of the {@link #steps}. Each is one line. */
+    public Map<String, String> fieldWarnings() {
+        return FieldWarnings.byStep(app.topology(), meter);
     }
 
     /** Returns the last counts of the results that wait, by the names of their operators. */

@@ -5,7 +5,6 @@ import io.splashdam.streams.engine.values.Difference;
 import io.splashdam.streams.engine.values.JsonDoubts;
 import io.splashdam.streams.engine.values.JsonDoubts.Doubt;
 import io.splashdam.streams.engine.values.LostValue;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +69,12 @@ public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubt
 
     @Override
     public Codec<T> format() {
-        return json;
+        return json.format();
+    }
+
+    @Override
+    public Codec<T> forInput() {
+        return json.forInput();
     }
 
     @Override
@@ -80,7 +84,7 @@ public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubt
 
     @Override
     public Codec<T> forOutput() {
-        return json;
+        return json.forOutput();
     }
 
     @Override
@@ -111,11 +115,6 @@ public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubt
     @Override
     public boolean readsJson() {
         return json.readsJson();
-    }
-
-    @Override
-    public List<String> missingFields(byte[] bytes, int at, int length) {
-        return json.missingFields(bytes, at, length);
     }
 
     @Override

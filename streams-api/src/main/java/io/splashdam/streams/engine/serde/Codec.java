@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.ExpectedField;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.header.Headers;
@@ -56,8 +57,8 @@ public interface Codec<T> {
         return false;
     }
 
-    /** Returns the fields of the class that a JSON object does not have, unless the class declares them as optional. */
-    default List<String> missingFields(byte[] bytes, int at, int length) {
+    /** Returns the fields of the classes of all objects in some JSON, or an empty list if it cannot be read. */
+    default List<ExpectedField> expectedFields(byte[] bytes, int at, int length) {
         return List.of();
     }
 
@@ -71,6 +72,11 @@ public interface Codec<T> {
         return this;
     }
 
+    /** Returns the codec for the topics that other programs write. It does not fill in fields, as {@link #forState} does. */
+    default Codec<T> forInput() {
+        return this;
+    }
+
     /** Returns the codec for the topics that other programs read. Each call has the same result. */
     default Codec<T> forOutput() {
         return this;
@@ -78,7 +84,7 @@ public interface Codec<T> {
 
     /**
      * Returns the codec for stores and repartition topics. It writes the same bytes, but refuses an object that would not
-     * be read as it was written (ADR 180). Each call has the same result.
+     * be read as it was written (ADR 180). It reads a missing primitive field as 0 (ADR 229). Each call has the same result.
      */
     default Codec<T> forState() {
         return this;

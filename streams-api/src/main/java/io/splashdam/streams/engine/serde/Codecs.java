@@ -45,16 +45,19 @@ public final class Codecs {
         return hasHeaders ? new HeadersCodec<>(forStore(serde, topic)) : forStore(serde, topic);
     }
 
-    /** Returns a codec of a store that throws {@link UnreadableState} with this label if it cannot read an entry. */
-    public static Codec<?> reporting(Codec<?> codec, String store) {
+    /** Returns a codec of a store that throws {@link UnreadableState} with this label if it cannot read an entry.
+     *
+     * @param hasOldValues true to convert each entry that leaves the store, because it may lack fields of the present class
+     */
+    public static Codec<?> reporting(Codec<?> codec, String store, boolean hasOldValues) {
         if (codec instanceof HeadersCodec<?> values) {
-            return new HeadersCodec<>(reporting(values.inner(), store), values.current());
+            return new HeadersCodec<>(reporting(values.inner(), store, hasOldValues), values.current());
         }
         if (codec instanceof WindowedCodec<?> windowed) {
-            return new WindowedCodec<>(reporting(windowed.inner(), store), windowed.size());
+            return new WindowedCodec<>(reporting(windowed.inner(), store, hasOldValues), windowed.size());
         }
         // Any bytes are a string, and the most common keys need no further call.
-        return StandardCodecs.STRING.equals(codec) ? codec : new StateCodec<>(codec, store);
+        return StandardCodecs.STRING.equals(codec) ? codec : new StateCodec<>(codec, store, hasOldValues);
     }
 
     /** Returns a codec of a store whose serde receives the headers of the current record instead of empty ones. */
@@ -66,7 +69,7 @@ public final class Codecs {
             return new WindowedCodec<>(withCurrentHeaders(windowed.inner(), current), windowed.size());
         }
         if (codec instanceof StateCodec<?> state) {
-            return new StateCodec<>(withCurrentHeaders(state.inner(), current), state.store());
+            return new StateCodec<>(withCurrentHeaders(state.inner(), current), state.store(), state.hasOldValues());
         }
         return codec instanceof StoreCodec<?> calling
                 ? new StoreCodec<>(calling.serde(), calling.topic(), current)

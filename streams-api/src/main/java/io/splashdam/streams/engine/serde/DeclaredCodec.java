@@ -1,7 +1,9 @@
 package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.ExpectedField;
 import io.splashdam.streams.serde.ImmutableSerde;
+import java.util.List;
 import java.util.function.Predicate;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -105,5 +107,20 @@ final class DeclaredCodec<T> implements Codec<T> {
     @Override
     public String name() {
         return inner.name();
+    }
+
+    @Override
+    public Codec<T> forInput() {
+        return new DeclaredCodec<>(inner.forInput(), isPreserved, check);
+    }
+
+    @Override
+    public boolean readsJson() {
+        return inner.readsJson();
+    }
+
+    @Override
+    public List<ExpectedField> expectedFields(byte[] bytes, int at, int length) {
+        return inner.expectedFields(bytes, at, length);
     }
 }

@@ -36,6 +36,7 @@ public final class RegistryBinding {
     private final Map<Object, Map<Role, Serde<?>>> copies = new WeakHashMap<>();
 
     private final Set<Integer> keyIds = Collections.synchronizedSet(new TreeSet<>());
+    private final Set<String> storesWithOldValues = Collections.synchronizedSet(new TreeSet<>());
     private volatile Consumer<String> genericSchemas = registration -> {};
     private volatile boolean isClosed;
 
@@ -83,6 +84,16 @@ public final class RegistryBinding {
         keyIds.add(id);
     }
 
+    /** Notes that a store may have JSON of an earlier version of its class. Called before the tasks begin. */
+    public void onOldValues(String store) {
+        storesWithOldValues.add(store);
+    }
+
+    /** Returns true after {@link #onOldValues}. */
+    public boolean hasOldValues(String store) {
+        return storesWithOldValues.contains(store);
+    }
+
     /** Sets the listener for the schemas that generic serdes are about to write to stores and internal topics. */
     public void onGenericSchema(Consumer<String> listener) {
         genericSchemas = listener;
@@ -106,8 +117,9 @@ public final class RegistryBinding {
         // The check of stored JSON does not know what a deserializer of the application restores.
         if (!(reader instanceof CodecAdapter<T>)
                 && boundWriter instanceof CodecAdapter<T> adapter
-                && adapter.codec() instanceof CheckedJson<T> checked) {
-            boundWriter = new CodecAdapter<>(checked.json());
+                && adapter.codec().readsJson()) {
+            var unchecked = new CodecAdapter<>(adapter.codec().forOutput());
+            boundWriter = unchecked.equals(writer) ? writer : unchecked;
         }
         if (boundWriter == writer && boundReader == reader) {
             return serde;

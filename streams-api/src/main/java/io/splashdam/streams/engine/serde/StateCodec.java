@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  * Reports the failures of a store's codec as {@link UnreadableState}.
  *
  * @param store how messages name the store
+ * @param hasOldValues true if entries may have the fields of an earlier class, so that their bytes must not be copied
  */
-record StateCodec<T>(Codec<T> inner, String store) implements Codec<T> {
+record StateCodec<T>(Codec<T> inner, String store, boolean hasOldValues) implements Codec<T> {
     @Override
     public void serialize(T value, ByteSink into) {
         inner.serialize(value, into);
@@ -36,7 +37,7 @@ record StateCodec<T>(Codec<T> inner, String store) implements Codec<T> {
 
     @Override
     public Codec<T> format() {
-        return inner.format();
+        return hasOldValues ? this : inner.format();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.function.Supplier;
@@ -35,8 +36,13 @@ final class RecordFormats {
                 Codecs.forTopic(keySerde, topicInLog(topic)),
                 environment.omitsValues() && RequiredSerdes.isValueless(topology, topic)
                         ? OmittedValueSerde.INSTANCE
-                        : context.checked(Codecs.forTopic(valueSerde.get(), topicInLog(topic))),
+                        : context.checked(valueCodec(topic, valueSerde.get())),
                 topology.hasChangeValues(topic));
+    }
+
+    private Codec<?> valueCodec(String topic, Serde<?> serde) {
+        Codec<?> codec = Codecs.forTopic(serde, topicInLog(topic));
+        return topology.isRepartition(topic) ? codec : codec.forInput();
     }
 
     /** Returns the name that a topic has on a cluster. That of a repartition topic begins with the application id. */

@@ -345,7 +345,8 @@ final class TaskContext {
         public Codec<?> keyCodec(String store, @Nullable Serde<?> chosen) {
             return Codecs.reporting(
                     Codecs.forStore(keySerde(chosen), topology.storeTopic(applicationId(), store)),
-                    topology.storeLabel(store));
+                    topology.storeLabel(store),
+                    false);
         }
 
         @Override
@@ -355,7 +356,8 @@ final class TaskContext {
                             valueSerde(chosen),
                             topology.storeTopic(applicationId(), store),
                             topology.hasHeaders(store))),
-                    topology.storeLabel(store));
+                    topology.storeLabel(store),
+                    environment.serdes().registry().hasOldValues(store));
         }
 
         @Override

@@ -80,7 +80,7 @@ public final class TaskInput {
     private final boolean rewritesKeys;
 
     /** Null if the records are not those of a source topic, or if another input deserializes them. */
-    private final @Nullable FileRows fileRows;
+    private final @Nullable InputValues inputValues;
 
     /** See {@link Skips#checksValues}. */
     private final boolean checksValues;
@@ -159,8 +159,10 @@ public final class TaskInput {
         boolean hasSourceRecords = !isRepartition || node.route() instanceof KeyRoute.Received;
         this.rewritesKeys = hasSourceRecords && !Codecs.isStandard(format.key());
         this.isSender = node.route() instanceof KeyRoute.Sent;
-        this.fileRows = hasSourceRecords && !isSender ? new FileRows(source.name(), taskMeter) : null;
-        this.checksValues = fileRows != null && policy.checksValues();
+        this.inputValues = hasSourceRecords && !isSender
+                ? new InputValues(source.name(), taskMeter.absentFields(source.name()))
+                : null;
+        this.checksValues = inputValues != null && policy.checksValues();
     }
 
     /** Gives each record an {@linkplain RecordIds id}. That of a repartitioned record comes from its writer. */
@@ -530,8 +532,8 @@ public final class TaskInput {
             }
             progress.advanceStreamTime(clock.timeOf(row.timestampMs()));
             output.forward(row);
-            if (fileRows != null && format.hasValues()) {
-                fileRows.check(raw, format.value(), origin, checksValues);
+            if (inputValues != null && format.hasValues()) {
+                inputValues.check(raw, format.value(), origin, checksValues);
             }
             return true;
         }

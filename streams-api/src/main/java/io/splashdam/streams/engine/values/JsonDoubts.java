@@ -324,12 +324,15 @@ public final class JsonDoubts {
         };
     }
 
-    /** The getter of a plain class may compute its result, for example by rounding. Components are trusted. */
+    /** A getter may compute its result, for example by rounding. The accessors of components are trusted. */
     private Check ofGetters(JavaType type, Set<Field> fields) {
-        if (type.isRecordType() || Kotlin.isDataClass(type.getRawClass())) {
+        if (Kotlin.isDataClass(type.getRawClass())) {
             return NEVER;
         }
         Map<Field, AnnotatedMethod> getters = FieldTypes.getters(type, fields, mapper);
+        getters.entrySet()
+                .removeIf(each -> type.isRecordType()
+                        && each.getKey().getName().equals(each.getValue().getName()));
         return getters.isEmpty()
                 ? NEVER
                 : (value, depth) -> {

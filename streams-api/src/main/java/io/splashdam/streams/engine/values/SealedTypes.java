@@ -71,7 +71,7 @@ public final class SealedTypes {
     }
 
     /** Returns the simple name of a member, or a name such as {@code Loan.Opened} if a sibling has the same one. */
-    static String nameOf(Class<?> member) {
+    public static String nameOf(Class<?> member) {
         String simple = member.getSimpleName();
         if (siblings(member).stream().noneMatch(each -> each.getSimpleName().equals(simple))) {
             return simple;

@@ -9,12 +9,13 @@ import java.util.List;
 public final class ValueModules {
     private ValueModules() {}
 
-    /** Returns the modules for the order of sets and maps, and for Kotlin if Jackson's module is on the class path. */
+    /** Returns the modules for the order of sets and maps, for the classes of their elements, and for Kotlin if Jackson's module is on the class path. */
     public static List<Module> create() {
         var linked = new SimpleModule("splashdam-linked-collections");
         linked.setAbstractTypes(new LinkedCollections());
         List<Module> modules = new ArrayList<>(Kotlin.modules());
         modules.add(linked);
+        modules.add(new SimpleModule("splashdam-erased-types").setSerializerModifier(new ErasedTypes()));
         return modules;
     }
 }
