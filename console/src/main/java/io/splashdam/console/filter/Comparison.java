@@ -133,7 +133,7 @@ final class Comparison {
         return acceptsDigits(format.appendNumber(bytes, from, to, number));
     }
 
-    private boolean isOrdering() {
+    boolean isOrdering() {
         return operator != Operator.EQUAL && operator != Operator.CONTAINS;
     }
 

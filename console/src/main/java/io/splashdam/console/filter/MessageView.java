@@ -1,5 +1,8 @@
 package io.splashdam.console.filter;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.console.WindowedKeys;
 import io.splashdam.broker.record.RecordView;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +12,17 @@ final class MessageView {
     /** Limits a request to some seconds. Each condition scans a nested value once for each level around it. */
     private static final long MAX_SCANNED_BYTES = 1L << 30;
 
+    private static final byte[] DECODED_KEY = "{\"key\":".getBytes(UTF_8);
+    private static final Substring DECODED_START = Substring.of(",\"start\":".getBytes(UTF_8));
+
     final Part key;
     final Part value;
+
+    /** The key without its window. It is found when a condition needs it. */
+    private final Part keyInWindow;
+
+    private @Nullable Boolean hasWindow;
+
     int partition;
     long offset;
 
@@ -59,6 +71,7 @@ final class MessageView {
     MessageView(Format keyFormat, Format valueFormat) {
         key = new Part(keyFormat);
         value = new Part(valueFormat);
+        keyInWindow = new Part(keyFormat);
     }
 
     /** Counts the work on JSON, and throws an {@link IllegalArgumentException} if it is too much. */
@@ -73,9 +86,36 @@ final class MessageView {
     void wrap(int number, RecordView record) {
         partition = number;
         offset = record.offset();
+        hasWindow = null;
         bytes = record.buffer().array();
         key.move(record.buffer().arrayOffset() + record.keyPosition(), record.keyBytes());
         value.move(record.buffer().arrayOffset() + record.valuePosition(), record.valueBytes());
+    }
+
+    /** Returns the key without its window, or the whole key if it has none. */
+    Part plainKey() {
+        return hasWindow() ? keyInWindow : key;
+    }
+
+    /** Returns true if the key seems to end with a window. The format {@code hex} turns this guess off. */
+    boolean hasWindow() {
+        if (hasWindow == null) {
+            WindowedKeys.Parts parts =
+                    key.format == Format.HEX ? null : WindowedKeys.split(bytes, key.from, key.from + key.size);
+            hasWindow = parts != null;
+            if (parts != null) {
+                keyInWindow.move(parts.from(), parts.to() - parts.from());
+            }
+        }
+        return hasWindow;
+    }
+
+    /** Returns true if the key has a schema and a window, and so has been decoded to an object with {@code key} and {@code start}. */
+    boolean hasDecodedWindow() {
+        int end = key.from + DECODED_KEY.length;
+        return key.size > DECODED_KEY.length
+                && Arrays.equals(bytes, key.from, end, DECODED_KEY, 0, DECODED_KEY.length)
+                && DECODED_START.test(bytes, end, key.from + key.size);
     }
 
     /** Tests the headers with a name or, if it is null, the names and values of all headers. */

@@ -6,6 +6,7 @@ import io.splashdam.console.filter.Comparison.Operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -124,8 +125,8 @@ final class Parser {
                 ? literal(operator(symbol))
                 : new Comparison(operator(symbol), tokens.require(INTEGER, "a whole number"), false, unescaper);
         BooleanSupplier condition = switch (field) {
-            case "key" -> part(message.key, steps, comparison);
-            case "value" -> part(message.value, steps, comparison);
+            case "key" -> key(steps, comparison);
+            case "value" -> part(() -> message.value, steps, comparison);
             case "partition" -> () -> comparison.acceptsNumber(message.partition);
             case "offset" -> () -> comparison.acceptsNumber(message.offset);
             default -> () -> message.hasHeader(header, comparison);
@@ -139,14 +140,26 @@ final class Parser {
         return new Comparison(operator, text, quoted != null, unescaper);
     }
 
-    private BooleanSupplier part(MessageView.Part part, List<JsonPath.Step> steps, Comparison comparison) {
+    /** A windowed key is compared without its window. Its whole bytes still match, because the window is only a guess. */
+    private BooleanSupplier key(List<JsonPath.Step> steps, Comparison comparison) {
+        BooleanSupplier plain = part(message::plainKey, steps, comparison);
+        if (!steps.isEmpty() || comparison.isOrdering()) {
+            return plain;
+        }
+        BooleanSupplier decoded = part(() -> message.key, List.of(JsonPath.Step.field("key")), comparison);
+        return () -> message.key.matches(comparison)
+                || (message.hasWindow() && plain.getAsBoolean())
+                || (message.hasDecodedWindow() && decoded.getAsBoolean());
+    }
+
+    private BooleanSupplier part(Supplier<MessageView.Part> part, List<JsonPath.Step> steps, Comparison comparison) {
         if (steps.isEmpty()) {
-            return () -> part.matches(comparison);
+            return () -> part.get().matches(comparison);
         }
         var path = new JsonPath(steps, unescaper, message::onScan);
         BytesPredicate accepted = comparison::acceptsJson;
-        return () -> part.hasField(path, accepted)
-                || (comparison.acceptsNull() && !part.hasField(path, (bytes, from, to) -> true));
+        return () -> part.get().hasField(path, accepted)
+                || (comparison.acceptsNull() && !part.get().hasField(path, (bytes, from, to) -> true));
     }
 
     private List<JsonPath.Step> steps() {

@@ -18,12 +18,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the stores of an application that is embedded in a node, through its own pages. Thread-safe. */
 public final class Stores {
     private static final int ROWS = 50;
     private static final int MAX_VALUE_CHARS = 2_000;
+
+    /** Matches a key in the form that searches for messages, such as {@code key = "ann"}. */
+    private static final Pattern FILTER = Pattern.compile("key\\s*=\\s*([\"'])(.+)\\1");
 
     private final Site site;
     private final NodeCalls.Remote<Query, Rows> rows;
@@ -50,7 +55,7 @@ public final class Stores {
 
     Rows read(Call call, ApplicationState application) {
         requireReader(call, application.id());
-        Query query = new Query(application.id(), call.path("store"), call.text("key"), call.text("next"));
+        Query query = new Query(application.id(), call.path("store"), keyOf(call.text("key")), call.text("next"));
         long wanted = call.number("node", -1, Integer.MAX_VALUE);
         Refusal refusal = Refusal.unavailable("No instance of the application has this store at present.");
         for (int node : nodesOf(application)) {
@@ -68,6 +73,11 @@ public final class Stores {
         throw refusal;
     }
 
+    private static String keyOf(String entered) {
+        Matcher filter = FILTER.matcher(entered);
+        return filter.matches() ? filter.group(2) : entered;
+    }
+
     /** Returns true if the user may see data of an application, by the rules for its stores. */
     boolean isReader(Call call, String application) {
         try {
@@ -79,9 +89,10 @@ public final class Stores {
     }
 
     /** Applies the rules of the pages of the application, which in a process without a broker are the only ones. */
-    private void requireReader(Call call, String application) {
+    void requireReader(Call call, String application) {
         if (call.user().isReadOnly() && !site.monitors().isSecured()) {
-            throw Refusal.forbidden("Without logins, the console shows stores only on its own machine.");
+            throw Refusal.forbidden(
+                    "Without logins, the console shows stores and the records of steps only on its own machine.");
         }
         Request request = call.request();
         pages(application)

@@ -13,6 +13,7 @@ import io.splashdam.broker.record.RecordView;
 import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -148,6 +149,32 @@ class FilterTest {
             filter.matches(0, record);
         }
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(16_000);
+    }
+
+    /** The suffixes are those of a time window, of a time window in a changelog, and of a session. */
+    @ParameterizedTest
+    @CsvSource({"0000019cadfd8500", "0000019cadfd850000000003", "0000019cadfd86000000019cadfd8500"})
+    void aKeyIsFoundWithAnyWindow(String window) {
+        RecordView ann = record(Format.HEX.parse("616e6e" + window), null);
+        for (String condition : List.of("key = \"ann\"", "key = ann", "key <= ann", "key = 616e6e" + window)) {
+            assertThat(filter(condition).matches(0, ann)).as(condition).isTrue();
+        }
+        for (String condition : List.of("key = an", "key = anna", "key != ann", "key > ann")) {
+            assertThat(filter(condition).matches(0, ann)).as(condition).isFalse();
+        }
+        assertThat(filter("key = 7").matches(0, record(Format.HEX.parse("0000000000000007" + window), null)))
+                .isTrue();
+        String json = HexFormat.of().formatHex("{\"id\":7}".getBytes(UTF_8));
+        assertThat(filter("key.id = 7").matches(0, record(Format.HEX.parse(json + window), null)))
+                .isTrue();
+    }
+
+    @Test
+    void aKeyWithASchemaIsFoundWithItsWindow() {
+        RecordView decoded = record("{\"key\":\"ann\",\"start\":5}".getBytes(UTF_8), null);
+
+        assertThat(filter("key = \"ann\"").matches(0, decoded)).isTrue();
+        assertThat(filter("key = \"bob\"").matches(0, decoded)).isFalse();
     }
 
     @Test

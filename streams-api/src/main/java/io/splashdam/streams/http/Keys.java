@@ -6,8 +6,10 @@ import io.splashdam.state.store.StorePage;
 import io.splashdam.streams.engine.dsl.TaggedCodec;
 import io.splashdam.streams.engine.query.AskedStore;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.kstream.Windowed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -33,17 +35,34 @@ final class Keys {
 
     private Keys() {}
 
-    /** Returns the serialized key. With declared types, the text gets the class of any key that the store has here. */
+    /** Returns true if windows are part of the keys, as in a table that is derived from a windowed aggregation. */
+    static boolean haveWindows(AskedStore store) {
+        return !Codecs.withoutWindow(store.key()).equals(store.key());
+    }
+
+    /** Returns an upper bound for a key with any of its windows. The first byte of a time is 0. */
+    static byte[] upTo(AskedStore store, byte[] key) {
+        if (!haveWindows(store)) {
+            return key;
+        }
+        byte[] bound = Arrays.copyOf(key, key.length + 1);
+        bound[key.length] = 1;
+        return bound;
+    }
+
+    /** Returns the serialized key without a window. With declared types, the text gets the class of any key that the store has here. */
     static byte[] bytes(AskedStore store, String text) {
-        if (!(store.key().format() instanceof TaggedCodec tagged)) {
-            return bytes(store.key(), text);
+        Codec<?> keys = Codecs.withoutWindow(store.key());
+        if (!(keys.format() instanceof TaggedCodec tagged)) {
+            return bytes(keys, text);
         }
         var all = new StorePage.Query(null, null, 0, Long.MAX_VALUE);
         Object example = IntStream.range(0, store.owner().partitions())
                 .filter(store.owner()::has)
                 .mapToObj(partition -> store.ask(partition, open -> StorePage.read(open, all, null, 1, 1)))
                 .flatMap(page -> page.entries().stream())
-                .map(entry -> tagged.deserialize(entry.key(), 0, entry.key().length))
+                .<Object>map(entry -> store.key().deserialize(entry.key(), 0, entry.key().length))
+                .map(key -> key instanceof Windowed<?> windowed ? windowed.key() : key)
                 .findFirst()
                 .orElse(text);
         Codec<?> plain = tagged.plain(example);

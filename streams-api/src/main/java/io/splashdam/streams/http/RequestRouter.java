@@ -129,7 +129,7 @@ final class RequestRouter {
         String to = parameters.text("to");
         StorePage.Query wanted = new StorePage.Query(
                 from == null ? null : Keys.bytes(store, from),
-                to == null ? null : Keys.bytes(store, to),
+                to == null ? null : Keys.upTo(store, Keys.bytes(store, to)),
                 parameters.timeMs("fromTime", 0),
                 parameters.timeMs("toTime", Long.MAX_VALUE));
         return response(
@@ -141,7 +141,10 @@ final class RequestRouter {
         Parameters parameters = new Parameters(request.uri().getRawQuery(), Set.of("fromTime", "toTime", "limit"));
         byte[] key = Keys.bytes(store, text);
         StorePage.Query query = new StorePage.Query(
-                key, key, parameters.timeMs("fromTime", 0), parameters.timeMs("toTime", Long.MAX_VALUE));
+                key,
+                Keys.upTo(store, key),
+                parameters.timeMs("fromTime", 0),
+                parameters.timeMs("toTime", Long.MAX_VALUE));
         List<Integer> partitions = store.partitionsOf(key);
         for (int partition : partitions) {
             if (!store.owner().has(partition)) {
@@ -150,7 +153,7 @@ final class RequestRouter {
             Rows found = Rows.ofKey(store, partition, query, parameters.number("limit", DEFAULT_ROWS, MAX_ROWS));
             if (!found.rows().isEmpty()) {
                 // Windows and sessions have an end. A key can have several of them.
-                boolean isOne = !found.rows().get(0).containsKey("end");
+                boolean isOne = !found.rows().get(0).containsKey("end") && !Keys.haveWindows(store);
                 return isOne ? ResponseJson.page(found.rows().get(0)) : response(store, found);
             }
         }
