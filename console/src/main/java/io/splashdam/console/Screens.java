@@ -34,6 +34,7 @@ import io.splashdam.console.schemas.SchemasApi;
 import io.splashdam.console.snapshot.Observer;
 import io.splashdam.console.streams.ApplicationCheck;
 import io.splashdam.console.streams.JoinCheck;
+import io.splashdam.console.streams.StepRecords;
 import io.splashdam.console.streams.Stores;
 import io.splashdam.console.streams.StreamsApi;
 import io.splashdam.console.topics.TopicsApi;
@@ -74,7 +75,7 @@ final class Screens implements AutoCloseable {
         routes = new Routes(monitor::invalidate);
         Schemas schemas = broker == null ? null : new Schemas(broker);
         new OverviewApi(monitor, broker != null, () -> schemas != null && schemas.exists()).addTo(routes);
-        new StreamsApi(monitor, new Stores(site, calls)).addTo(routes);
+        new StreamsApi(monitor, new Stores(site, calls), new StepRecords(site, calls)).addTo(routes);
         monitor.add(new ApplicationCheck(monitor.history()));
         monitor.add(new JoinCheck());
         new ConnectorsApi(monitor).addTo(routes);

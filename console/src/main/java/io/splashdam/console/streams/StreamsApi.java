@@ -39,6 +39,7 @@ public final class StreamsApi {
 
     private final Monitor monitor;
     private final Stores stores;
+    private final StepRecords records;
     private final Layouts layouts = new Layouts(TopologyMap.CARD_WIDTH, TopologyMap.CARD_HEIGHT);
 
     record Row(
@@ -95,7 +96,8 @@ public final class StreamsApi {
     /** @param showsKeys false if the user may not see examples of keys */
     record Totals(Row application, List<TotalsRow> steps, boolean showsKeys) {}
 
-    public StreamsApi(Monitor monitor, Stores stores) {
+    public StreamsApi(Monitor monitor, Stores stores, StepRecords records) {
+        this.records = records;
         this.monitor = monitor;
         this.stores = stores;
     }
@@ -105,6 +107,7 @@ public final class StreamsApi {
         routes.get("streams", this::list);
         routes.get("streams/{id}", this::live);
         routes.get("streams/{id}/totals", this::totals);
+        routes.get("streams/{id}/records", this::records);
         routes.get("streams/{id}/tasks", this::tasks);
         routes.get("streams/{id}/stores", this::storeList);
         routes.get("streams/{id}/stores/{store}", call -> stores.read(call, application(call)));
@@ -173,7 +176,16 @@ public final class StreamsApi {
         return new Totals(row(application), TotalsRow.of(application, showsKeys), showsKeys);
     }
 
-    /** The key of a join can be computed from the values of any input. */
+    private StepRecords.Seen records(Call call) {
+        ApplicationState application = application(call);
+        if (!mayReadInputs(call, application)) {
+            throw Refusal.forbidden("The records of a step require READ on all input topics of the application.");
+        }
+        stores.requireReader(call, application.id());
+        return records.read(call, application, row(application));
+    }
+
+    /** A key or value in any step can be computed from the values of any input. */
     private static boolean mayReadInputs(Call call, ApplicationState application) {
         return application
                 .reports()

@@ -104,6 +104,8 @@ class RemoteReportsIT {
                     .checkAccessibility();
             browser.go("streams/own?step=node:split").see("flatMapValues at OwnWordCount.java:");
             browser.go("streams/own/totals").see("2 added");
+            browser.go("streams/own/records?step=node:split").see("in the console of its own process");
+            browser.go("streams/apache/records?step=node:split").see("cannot show the records");
             browser.go("connectors").see("file text");
         }
     }

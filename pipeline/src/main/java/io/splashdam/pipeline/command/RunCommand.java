@@ -25,6 +25,9 @@ public final class RunCommand extends BatchCommand {
     private boolean isBackfill;
 
     @Mixin
+    private LookOptions look = new LookOptions();
+
+    @Mixin
     private LogOptions log = new LogOptions();
 
     @Mixin
@@ -34,7 +37,13 @@ public final class RunCommand extends BatchCommand {
     private OutputOptions output = new OutputOptions();
 
     public RunCommand(Terminal terminal, PipelineOrigin origin) {
-        super(terminal, origin, "", "--close-windows -o json", "--bootstrap broker:9092 --set num.stream.threads=4");
+        super(
+                terminal,
+                origin,
+                "",
+                "--close-windows -o json",
+                "--look filter",
+                "--bootstrap broker:9092 --set num.stream.threads=4");
     }
 
     @Override
@@ -48,7 +57,11 @@ public final class RunCommand extends BatchCommand {
 
     @Override
     boolean process(PipelineDefinition definition, Goal goal) {
-        var report = new RunReport(terminal, output.isJson(), ServerOptions.opensPort(definition.settings()));
+        var report = new RunReport(
+                terminal,
+                output.isJson(),
+                ServerOptions.opensPort(definition.settings()),
+                look.printer(terminal, output.isJson()));
         return connected(definition).run(goal, report);
     }
 }

@@ -12,8 +12,14 @@ import java.util.List;
  * Called by the main thread, and for the progress by one other thread.
  *
  * @param showsAddresses true if the run is a service or opens a port
+ * @param looks prints the records of steps before the summary
  */
-record RunReport(Terminal terminal, boolean isJson, boolean showsAddresses) {
+record RunReport(Terminal terminal, boolean isJson, boolean showsAddresses, LookPrinter looks) {
+    /** Creates a report without the records of steps. */
+    RunReport(Terminal terminal, boolean isJson, boolean showsAddresses) {
+        this(terminal, isJson, showsAddresses, new LookPrinter(List.of(), terminal, isJson));
+    }
+
     /** Receives the line {@code running} with the addresses, before records flow. */
     void onOpen(String line) {
         if (showsAddresses) {

@@ -174,6 +174,7 @@ final class Runner {
             PipelineException incomplete = null;
             boolean hasEnded = false;
             try (run) {
+                report.looks().begin(run.instance().apps());
                 beforeStart.accept(run);
                 if (goal == Goal.SERVICE) {
                     run.serve();
@@ -190,6 +191,9 @@ final class Runner {
                 }
             } finally {
                 ticker.shutdownNow();
+                if (isOpen) {
+                    report.looks().end();
+                }
             }
             if (!run.hasStarted()) {
                 // A signal has stopped the recalculation that precedes the start.
@@ -208,6 +212,7 @@ final class Runner {
         private void onOpen(String addresses) {
             if (isOpen) {
                 // A recalculation has started a second run.
+                report.looks().begin(run.instance().apps());
                 return;
             }
             isOpen = true;
@@ -217,6 +222,7 @@ final class Runner {
         }
 
         private void showProgress() {
+            report.looks().printNew();
             String line = progress.line(run::summary, System.nanoTime());
             if (line != null) {
                 report.onProgress(line);

@@ -22,6 +22,9 @@ public final class ServeCommand extends PipelineCommand {
     private RecalculateFlags flags = new RecalculateFlags();
 
     @Mixin
+    private LookOptions look = new LookOptions();
+
+    @Mixin
     private LogOptions log = new LogOptions();
 
     @Mixin
@@ -42,7 +45,7 @@ public final class ServeCommand extends PipelineCommand {
             throw usage("the options of a recalculation require --recalculate");
         }
         var runner = new Runner(define(log, servers.keys()), origin::addServiceTo);
-        var report = new RunReport(terminal, false, true);
+        var report = new RunReport(terminal, false, true, look.printer(terminal, false));
         if (recalculates) {
             runner.recalculate(flags, Goal.SERVICE, report);
         } else {

@@ -4,6 +4,7 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ApplicationPages;
 import io.splashdam.broker.console.Health;
 import io.splashdam.broker.console.InstanceReport;
+import io.splashdam.broker.console.LookReport;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
 import io.splashdam.broker.observe.MetricPage;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +56,11 @@ final class ShownApplication implements ApplicationPages {
     @Override
     public InstanceReport report() {
         return reporter.report();
+    }
+
+    @Override
+    public @Nullable LookReport look(String id, String node) {
+        return app.looks().read(id, node, System.nanoTime());
     }
 
     /** Returns the failure that has stopped or paused an application, or else its stuck functions and its longest wait. */

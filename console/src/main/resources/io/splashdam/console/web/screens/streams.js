@@ -1,10 +1,11 @@
 // The applications, and the views of one of them.
-import { html, useSession } from '../lib/ui.js'
+import { html, useEffect, useSession } from '../lib/ui.js'
 import { usePoll } from '../lib/api.js'
 import { href, hrefWith, path, setParams } from '../lib/route.js'
 import { bytes, count, duration, number, rate, rough, timestamp, words } from '../lib/format.js'
 import { Facts, Loaded, Title } from '../lib/parts.js'
 import { Listing, listParams, Table } from '../lib/table.js'
+import { endLook, lookParams, Records } from './records.js'
 import { Topology } from './topology.js'
 import { Totals } from './totals.js'
 
@@ -33,13 +34,16 @@ function Application({ id, view, params }) {
   const base = path`streams/${id}`
   const [View, resource, query] = view === 'tasks' ? [Tasks, `${base}/tasks`, listParams()]
     : view === 'totals' ? [Totals, `${base}/totals`]
+    : view === 'records' ? [Records, `${base}/records`, lookParams(params)]
     : view === 'stores' ? [Stores, `${base}/stores`] : [Topology, base, params]
   const poll = usePoll(resource, query)
+  useEffect(() => view === 'records' ? endLook : undefined, [view])
   const app = poll.data?.application
   const { hasBroker } = useSession()
   const facts = app && [words(app.state), count(app.instances, 'instance'), count(app.tasks, 'task'),
     app.guarantee.replace('_v2', '').replaceAll('_', '-'), app.library]
   const tabs = [['Topology', href(base), View === Topology], ['Totals', href(`${base}/totals`), View === Totals],
+    ['Records', href(`${base}/records`, { step: params.step }), View === Records],
     ['Tasks', href(`${base}/tasks`), View === Tasks], ['Stores', href(`${base}/stores`), View === Stores],
     hasBroker && app?.deadLetterTopic && ['Errors', href(path`errors/${app.deadLetterTopic}`)]]
   return html`<${Title} name=${id} facts=${facts} tabs=${tabs}/>

@@ -43,7 +43,7 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
   const { hasBroker } = useSession()
   const makesCalls = calls.now.limit > 0
   const showsTime = !makesCalls && (diagnosis || step.msHistory.values.some(ms => ms >= 0.2) && !topic)
-  const records = step.method === 'repartition' || !topic ? inputs[0]?.topic : topic
+  const shownTopic = step.method === 'repartition' || !topic ? inputs[0]?.topic : topic
   // Generated names are long. The screen of the stores lists the others too.
   const [store] = stores.toSorted((a, b) => a.length - b.length)
   return html`<aside class=${diagnosis && 'slow'}>
@@ -77,7 +77,8 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
       ...Object.entries(step.dropped).map(([cause, total]) => [labelOf(cause), number(total)]),
       step.streamTimeMs >= 0 && ['Stream time', timestamp(step.streamTimeMs)]]}/>
     <div class="acts">
-      ${hasBroker && records && html`<a class="act" href=${href(path`topics/${records}`)}>View records</a>`}
+      ${step.method !== 'dead letter topic' && html`<a class="act" href=${href(path`streams/${application.id}/records`, { step: step.id })}>View records</a>`}
+      ${hasBroker && shownTopic && html`<a class="act" title=${shownTopic} href=${href(path`topics/${shownTopic}`)}>View ${shownTopic === topic ? 'topic' : 'input'}</a>`}
       ${store && html`<a class="act" title=${store} href=${href(path`streams/${application.id}/stores`, { store })}>View store</a>`}
     </div>
   </aside>`

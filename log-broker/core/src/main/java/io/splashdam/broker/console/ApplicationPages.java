@@ -2,6 +2,7 @@ package io.splashdam.broker.console;
 
 import io.splashdam.broker.access.HttpUsers;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Represents an application on a {@link Site}. Its pages are below {@code /applications/NAME}. Thread-safe. */
 public interface ApplicationPages extends Component {
@@ -16,4 +17,14 @@ public interface ApplicationPages extends Component {
 
     /** Returns the current report. May block briefly, but does not wait for a function of the user. */
     InstanceReport report();
+
+    /**
+     * Returns what a look has seen so far, or null if there is no such node. The first call begins the look, which ends soon after
+     * the last call. The caller has checked that its user may read all inputs.
+     *
+     * @param id is chosen by the viewer
+     * @param node any node of the step
+     */
+    @Nullable
+    LookReport look(String id, String node);
 }

@@ -29,6 +29,11 @@ class PagesTest {
         }
 
         @Override
+        public LookReport look(String id, String node) {
+            return null;
+        }
+
+        @Override
         public void writeTo(MetricPage page) {}
     }
 

@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.HostTasks;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.monitor.AppMonitor;
+import io.splashdam.streams.engine.monitor.Looks;
 import io.splashdam.streams.engine.monitor.SlowFrames;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
 import io.splashdam.streams.engine.plan.GroupLayout;
@@ -78,8 +79,9 @@ public final class AppThreads {
             StreamThread.Listener listener,
             StateRestoreListener restoreListener,
             String server,
-            StuckFunctions stuck) {
-        this.monitor = new AppMonitor(context.applicationId(), context.metrics().meter(), stuck, this::topology);
+            StuckFunctions stuck,
+            Looks looks) {
+        this.monitor = new AppMonitor(context.applicationId(), context.metrics().meter(), stuck, looks, this::topology);
         this.topology = topology;
         this.planning = planning;
         this.context = context;

@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.metrics.ThreadState;
+import io.splashdam.streams.engine.monitor.Looks;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
 import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -54,6 +55,7 @@ public final class Lifecycle {
     private final InstanceContext context;
     private final Planning planning;
     private final StuckFunctions stuck;
+    private final Looks looks;
     private final ClientStates states = new ClientStates();
     private final ThreadFailures threadFailures;
     private volatile boolean isPaused;
@@ -96,6 +98,7 @@ public final class Lifecycle {
                 context.applicationId(),
                 context.metrics().meter(),
                 node -> topology().nodeLabel(node));
+        this.looks = new Looks(context.metrics().meter(), this::topology);
         this.server = context.settings().text("application.server");
         // Kafka Streams reports invalid settings before the start.
         context.settings().ofMembers(this.topology);
@@ -229,7 +232,7 @@ public final class Lifecycle {
     /** Does the part of the start that does not need the log. */
     private AppThreads open() {
         AppThreads opened =
-                new AppThreads(topology, planning, context, new ThreadEvents(), restoreListener, server, stuck);
+                new AppThreads(topology, planning, context, new ThreadEvents(), restoreListener, server, stuck, looks);
         opened.open(standbyListener);
         context.logClient().retain();
         HostBroker host = context.logClient().host();
@@ -603,6 +606,10 @@ public final class Lifecycle {
 
     public StuckFunctions stuckFunctions() {
         return stuck;
+    }
+
+    public Looks looks() {
+        return looks;
     }
 
     public @Nullable Throwable failure() {

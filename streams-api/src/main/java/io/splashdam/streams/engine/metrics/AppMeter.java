@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sums up the meters of the tasks of an instance. The sums include tasks that have been closed, so that {@link #totals}
@@ -29,6 +31,7 @@ public final class AppMeter {
     private final InputLags lags = new InputLags();
     private final LongAdder commits = new LongAdder();
     private final LongAdder commitNs = new LongAdder();
+    private Function<TaskMeter, @Nullable Probe> probes = task -> null;
 
     /**
      * Holds the sums of one operator.
@@ -60,8 +63,15 @@ public final class AppMeter {
     }
 
     /** Called before the operators of a task are created. */
-    public void add(TaskMeter task) {
+    public synchronized void add(TaskMeter task) {
         tasks.add(task);
+        task.setProbe(probes.apply(task));
+    }
+
+    /** Replaces the probes of all present and future tasks. The function is called with the lock of this object. */
+    public synchronized void setProbes(Function<TaskMeter, @Nullable Probe> ofTask) {
+        probes = ofTask;
+        tasks.forEach(task -> task.setProbe(ofTask.apply(task)));
     }
 
     /** Called when a task has been closed. */

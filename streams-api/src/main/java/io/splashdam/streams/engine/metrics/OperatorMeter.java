@@ -37,6 +37,10 @@ public final class OperatorMeter {
     private long otherCalls;
     private long forwarded;
 
+    /** Null while nobody looks. It is set by other threads, and the task's thread may see a change late. */
+    @Nullable
+    Probe probe;
+
     /** The records that were meant for the operator, but were merged or skipped on their way. */
     private long undelivered;
 
@@ -54,6 +58,15 @@ public final class OperatorMeter {
         this.task = task;
         this.index = index;
         this.name = name;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns the observer of the task, or null while nobody looks into one of its steps. */
+    public @Nullable Probe probe() {
+        return probe;
     }
 
     /** Called before the operator processes a record. Returns the argument for {@link #exit}. */
@@ -116,7 +129,16 @@ public final class OperatorMeter {
 
     /** Counts a record that the operator does not forward, or not in the usual form. */
     public void count(StepReason reason) {
+        count(reason, null);
+    }
+
+    /** Counts a reason for a record that may have waited, and so need not be the one that the operator has just received. */
+    public void count(StepReason reason, Probe.@Nullable Observed record) {
         reasons[reason.ordinal()]++;
+        Probe observer = probe;
+        if (observer != null) {
+            observer.onReason(name, reason, record);
+        }
     }
 
     /** Notes a record that {@link DropCounts} has counted, so that it can be {@linkplain #rollBack rolled back}. */

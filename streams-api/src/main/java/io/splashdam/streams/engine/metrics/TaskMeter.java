@@ -175,6 +175,18 @@ public final class TaskMeter {
 
     // The following methods may be called by any thread.
 
+    /** Returns true if the task runs this node. */
+    public boolean has(String node) {
+        return byName.containsKey(node);
+    }
+
+    /** Sets it for children before their parents, so that a probe that sees a record enter a node also sees it leave. */
+    void setProbe(@Nullable Probe probe) {
+        for (int i = operators.size() - 1; i >= 0; i--) {
+            operators.get(i).probe = probe;
+        }
+    }
+
     /** Adds time to the operator that runs now. Returns false if none does. */
     boolean sample(long elapsedNs) {
         int index = running;

@@ -21,11 +21,17 @@ public final class AppMonitor {
     private final StuckFunctions stuck;
     private final SlowFrames frames;
     private final EmptyJoins joins;
+    private final Looks looks;
     private final Thread thread;
     private volatile boolean isClosing;
 
     public AppMonitor(
-            String applicationId, AppMeter meter, StuckFunctions stuck, Supplier<ProcessorTopology> topology) {
+            String applicationId,
+            AppMeter meter,
+            StuckFunctions stuck,
+            Looks looks,
+            Supplier<ProcessorTopology> topology) {
+        this.looks = looks;
         this.joins = new EmptyJoins(applicationId, () -> StepTotals.of(topology.get(), meter), System.nanoTime());
         this.meter = meter;
         this.stuck = stuck;
@@ -64,6 +70,7 @@ public final class AppMonitor {
                 busyNs = progress == before ? busyNs : nowNs;
                 stuck.check(nowNs);
                 joins.check(nowNs, false);
+                looks.check(nowNs);
             }
         }
         stuck.check(System.nanoTime());

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -92,6 +93,17 @@ record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> core, List
             return isInner ? 1 : 2;
         }
         return 0;
+    }
+
+    /** Returns the step that has a node. */
+    static Optional<StepNodes> containing(ProcessorTopology topology, String node) {
+        return of(topology).stream()
+                .filter(step -> step.nodes().anyMatch(each -> each.name().equals(node)))
+                .findFirst();
+    }
+
+    Stream<TopologyNode> nodes() {
+        return Stream.concat(core.stream(), others.stream());
     }
 
     /** Returns the nodes that receive the input of the step. */

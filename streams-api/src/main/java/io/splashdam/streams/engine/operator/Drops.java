@@ -37,7 +37,7 @@ public final class Drops {
     /** Counts a dropped record. */
     public void add(Cause cause, Row in) {
         addToMetric();
-        report(cause, in.origin(), in.timestampMs(), () -> "");
+        report(cause, in.origin(), in.timestampMs(), () -> "", in);
     }
 
     /** Counts a record whose window has expired in the table with which it is to be joined. */
@@ -117,6 +117,11 @@ public final class Drops {
      * @param details returns what follows the position in the example; called for the first record only
      */
     public void report(Cause cause, @Nullable Origin origin, long timestampMs, Supplier<String> details) {
+        report(cause, origin, timestampMs, details, null);
+    }
+
+    private void report(
+            Cause cause, @Nullable Origin origin, long timestampMs, Supplier<String> details, @Nullable Row in) {
         Runnable counter = counters.get(cause);
         if (counter == null) {
             counter = counts.counter(node, label, cause, () -> position(origin, timestampMs) + details.get());
@@ -126,7 +131,7 @@ public final class Drops {
         meter.onDropped(cause);
         StepReason reason = reasonOf(cause);
         if (reason != null) {
-            meter.count(reason);
+            meter.count(reason, in);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.streams.engine.metrics.OperatorMeter;
+import io.splashdam.streams.engine.metrics.Probe;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -165,9 +166,9 @@ public final class Output {
      * @throws OperatorFailure if an operator, or the user's code in it, throws an exception
      */
     public void forward(Row row) {
-        if (children.length == 1 && excludedChild < 0 && interceptor == null) {
+        if (children.length == 1 && excludedChild < 0 && interceptor == null && meter.probe() == null) {
             meter.onForwarded();
-            deliver(row, children[0]);
+            deliver(row, children[0], null);
         } else {
             forward(row, ALL_CHILDREN);
         }
@@ -189,43 +190,56 @@ public final class Output {
 
     /** Forwards a record like {@link #forward(Row, int)}, but not to the interceptor. */
     public void deliver(Row row, int child) {
+        Probe probe = meter.probe();
         if (child != excludedChild) {
             meter.onForwarded();
+            if (probe != null) {
+                probe.onForward(meter.name(), row);
+            }
         }
         if (child != ALL_CHILDREN) {
-            deliver(row, children[child]);
+            deliver(row, children[child], probe);
             return;
         }
         for (int i = 0; i < children.length; i++) {
             if (i != excludedChild) {
-                deliver(row, children[i]);
+                deliver(row, children[i], probe);
             }
         }
     }
 
-    private void deliver(Row row, Child child) {
+    private void deliver(Row row, Child child, @Nullable Probe probe) {
         Row passed = child.edge == null ? row : child.edge.pass(row);
         if (passed != null) {
-            process(passed, child);
+            process(passed, child, probe);
         }
     }
 
     /** Passes a record to a child after it has waited on its {@link Edge}. */
     public void process(Row row, String child) {
-        process(row, children[indexOf(child)]);
+        process(row, children[indexOf(child)], meter.probe());
     }
 
-    private void process(Row row, Child child) {
+    private void process(Row row, Child child, @Nullable Probe probe) {
         int caller = child.meter.enterWithRecord();
+        if (probe != null) {
+            probe.onEnter(child.name, row);
+        }
         try {
             child.operator.process(row);
         } catch (OperatorFailure e) {
             throw e;
         } catch (Exception e) {
             // Functions in Kotlin and Scala may throw checked exceptions.
+            if (probe != null) {
+                probe.onFailure(child.name, e);
+            }
 
             OperatorFailureHandler.handle(child.isGuarded ? failureHandler : null, child.name, row, e);
         } finally {
+            if (probe != null) {
+                probe.onExit(child.name);
+            }
             child.meter.exit(caller);
         }
     }

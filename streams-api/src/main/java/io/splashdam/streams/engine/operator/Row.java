@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.operator;
 
+import io.splashdam.broker.console.LookReport;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.metrics.Probe;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread. A row is valid until the receiving operator returns, because its sender may
  * {@linkplain #reuse reuse} it.
  */
-public final class Row {
+public final class Row implements Probe.Observed {
     private final Field key;
     private final Field value;
     private final @Nullable Field oldValue;
@@ -66,6 +68,7 @@ public final class Row {
     }
 
     /** Returns the timestamp in milliseconds since 1970. */
+    @Override
     public long timestampMs() {
         return timestampMs;
     }
@@ -138,6 +141,16 @@ public final class Row {
     /** Returns the input record that has caused this one, or null if there is none. */
     public @Nullable Origin origin() {
         return origin;
+    }
+
+    @Override
+    public String describeOrigin() {
+        return origin == null || origin.read() == null ? "" : origin.read() + "@" + origin.readOffset();
+    }
+
+    @Override
+    public LookReport.Item describe() {
+        return RowText.of(this);
     }
 
     /** Returns true if the row is a late change of a versioned table, so that its key has a later version (KIP-914). */

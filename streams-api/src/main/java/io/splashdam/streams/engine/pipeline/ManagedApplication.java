@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.pipeline;
 
 import io.splashdam.broker.console.InstanceReport;
+import io.splashdam.broker.console.LookReport;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.CatchUp;
@@ -112,6 +113,11 @@ public final class ManagedApplication {
     /** Sets a listener for the first dropped record of each operator and cause. It is called before the commit of that record. */
     public void onFirstDrop(Consumer<DroppedRecords> listener) {
         lifecycle.context().metrics().drops().onFirstDrop(listener);
+    }
+
+    /** Begins a look into the step with this node, and returns a supplier of what it has seen so far. */
+    public Supplier<LookReport> look(String node) {
+        return lifecycle.looks().open(node);
     }
 
     public Supervision supervision() {

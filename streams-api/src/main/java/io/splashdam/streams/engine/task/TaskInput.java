@@ -5,6 +5,7 @@ import io.splashdam.broker.console.WindowedKeys;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.HotKey;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
+import io.splashdam.streams.engine.metrics.Probe;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
@@ -406,9 +407,16 @@ public final class TaskInput {
         boolean isForwarded;
         taskMeter.setRecord(position);
         int caller = meter.enterWithRecord();
+        Probe probe = meter.probe();
+        if (probe != null) {
+            probe.onEnter(source.name(), next == null ? raw : next);
+        }
         try {
             isForwarded = forward();
         } finally {
+            if (probe != null) {
+                probe.onExit(source.name());
+            }
             meter.exit(caller);
         }
         if (carried != null && origin.offset() != Origin.NO_OFFSET) {

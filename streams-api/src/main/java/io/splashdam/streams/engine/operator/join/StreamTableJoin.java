@@ -137,7 +137,7 @@ public final class StreamTableJoin implements Operator {
             meter.count(StepReason.KEPT_NO_PARTNER);
             output.forward(joined);
         } else {
-            meter.count(StepReason.NO_PARTNER);
+            meter.count(StepReason.NO_PARTNER, in);
             early.onMiss(in);
         }
     }
