@@ -22,11 +22,17 @@ public final class AppMonitor {
     private final SlowFrames frames;
     private final EmptyJoins joins;
     private final FieldWarnings fields;
+    private final Looks looks;
     private final Thread thread;
     private volatile boolean isClosing;
 
     public AppMonitor(
-            String applicationId, AppMeter meter, StuckFunctions stuck, Supplier<ProcessorTopology> topology) {
+            String applicationId,
+            AppMeter meter,
+            StuckFunctions stuck,
+            Looks looks,
+            Supplier<ProcessorTopology> topology) {
+        this.looks = looks;
         this.joins = new EmptyJoins(applicationId, () -> StepTotals.of(topology.get(), meter), System.nanoTime());
         this.fields = new FieldWarnings(applicationId, topology, meter, System.nanoTime());
         this.meter = meter;
@@ -67,6 +73,7 @@ public final class AppMonitor {
                 stuck.check(nowNs);
                 joins.check(nowNs, false);
                 fields.check(nowNs, false);
+                looks.check(nowNs);
             }
         }
         stuck.check(System.nanoTime());
