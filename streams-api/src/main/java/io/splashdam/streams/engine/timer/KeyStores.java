@@ -35,12 +35,12 @@ final class KeyStores {
 
     @Nullable
     Object state(byte[] key) {
-        return Field.of(states.get(key), stateCodec).get();
+        return Field.of(read(states, key), stateCodec).get();
     }
 
     void setState(byte[] key, @Nullable Object state) {
         byte[] bytes = state == null ? null : Field.of(state).toArray(stateCodec, buffer);
-        if (Arrays.equals(bytes, states.get(key))) {
+        if (Arrays.equals(bytes, read(states, key))) {
             return;
         }
         if (bytes == null) {
@@ -50,8 +50,15 @@ final class KeyStores {
         }
     }
 
+    /** Keeps the value in the cache of the store, because a call reads it again before it changes it. */
+    private static byte @Nullable [] read(RawStore store, byte[] key) {
+        int slot = store.slot(key, 0, key.length);
+        store.load();
+        return store.copyOfValue(slot);
+    }
+
     KeyTimers timers(byte[] key) {
-        return KeyTimers.of(timers.get(key));
+        return KeyTimers.of(read(timers, key));
     }
 
     /** Returns the time of the last queued record or event-time timer, or -1. Reads all timers, because the queue has only the first of each key. */
