@@ -19,6 +19,7 @@ import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Timed;
 import io.splashdam.streams.kstream.WindowedSerdes;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Counts the orders of each customer by hour and by session, without those for water. */
+/** Counts the orders of each customer by hour and by session, without those for water, and notices quiet customers. */
 @Timeout(120)
 class StepRecordsIT {
     private static final long TIME_MS = Instant.parse("2026-03-02T10:00:00Z").toEpochMilli();
@@ -137,6 +138,16 @@ class StepRecordsIT {
         }
     }
 
+    @Test
+    void showsThePendingTimersOfAKey() {
+        Api api = start(Map.of());
+        order("ann", "tea", 0);
+        Browser.require();
+        try (Browser browser = Browser.open(api.console(), "streams/shop/stores?store=quiet-timers&key=ann")) {
+            browser.see("silence").see("2026-03-03T10:00:00Z");
+        }
+    }
+
     private static void awaitApplication(Api api) {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> api.get("streams/shop").status() == 200);
@@ -159,6 +170,7 @@ class StepRecordsIT {
                                 Serdes.Long()));
         paid.windowedBy(SessionWindows.ofInactivityGapAndGrace(Duration.ofMinutes(5), Duration.ofDays(1)))
                 .count(Materialized.as("visits"));
+        paid.silentFor(Duration.ofDays(1), Timed.as("quiet"));
         app = new KafkaStreams(
                 builder.build(), StreamsConfig.of("shop").with("state.dir", temp), Embedded.on(splashdam));
         app.start();

@@ -19,7 +19,7 @@ public final class Timed {
         this.graceMs = graceMs;
     }
 
-    /** Specifies the name of the operator, or null for a generated one. Its stores are {@code NAME-state}, {@code NAME-timers} and {@code NAME-queue}. */
+    /** Specifies the name of the operator, or null for a generated one. Its stores are {@code NAME-state}, {@code NAME-timers} and {@code NAME-waiting}. */
     public static Timed as(@Nullable String name) {
         return new Timed(name, 0);
     }

@@ -80,7 +80,7 @@ public final class TimerOperator implements Operator {
         }
 
         public String queueStore() {
-            return name + "-queue";
+            return name + "-waiting";
         }
     }
 
