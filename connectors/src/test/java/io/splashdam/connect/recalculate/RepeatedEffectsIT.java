@@ -45,6 +45,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an HTTP server gets each result once, whatever is recalculated (ADR 216). */
 @Timeout(120)
@@ -157,6 +159,51 @@ class RepeatedEffectsIT {
         run(program(BOTH_CHANGED).recalculateOnChange());
 
         assertThat(pager.received()).isEqualTo(alerts(1, 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void alertsThatTheWallClockHasFiredAreNotSentAgain(boolean regroups) throws Exception {
+        log.createTopicIfAbsent("beats", 3, Map.of("retention.ms", "-1"));
+        beat("a", "b", "c");
+        try (Pipeline service = build(silences(regroups, "first"))) {
+            service.serve();
+            await().atMost(Duration.ofMinutes(1)).until(() -> pager.received().size() == 3);
+        }
+
+        try (Pipeline service = build(silences(regroups, "second"))) {
+            service.recalculate();
+            service.serve();
+            beat("d");
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> pager.received().stream().anyMatch(alert -> alert.contains("d silent")));
+            assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        }
+
+        assertThat(pager.received()).hasSize(4);
+    }
+
+    /** The second version has one more step, which changes the generated names. */
+    private PipelineBuilder silences(boolean regroups, String version) {
+        return Pipeline.builder("watch")
+                .version(version)
+                .set("state.dir", directory.resolve("state"))
+                .application("silences", builder -> {
+                    var read = builder.stream("beats", Consumed.with(Serdes.String(), Serdes.String()));
+                    var beats = version.equals("first") ? read : read.filter((key, value) -> !value.isEmpty());
+                    (regroups ? beats.groupBy((key, value) -> value, Grouped.with(Serdes.String(), Serdes.String())) : beats.groupByKey())
+                            .silentFor(Duration.ofMillis(500))
+                            .to("alerts");
+                })
+                .sink("alerts", HttpSink.single(pager.url()));
+    }
+
+    private void beat(String... keys) {
+        try (var writer = TopicWriter.of(splashdam, "beats", Serdes.String(), Serdes.String())) {
+            for (String key : keys) {
+                var unused = writer.write(key, "\"" + key + " silent\"");
+            }
+        }
     }
 
     @Test

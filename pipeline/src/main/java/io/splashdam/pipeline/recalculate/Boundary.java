@@ -18,6 +18,7 @@ import java.util.TreeSet;
  *     greatest of their offsets
  * @param newInputs the input topics that had never been read. All that they have at the replay counts as processed
  * @param heldMs the event time that the windows had not passed, by the topics for which they still waited for late records
+ * @param clocks how far the wall clock had advanced the timers, by application id (ADR 228)
  * @param replaced the topics that are written again
  * @param shareGroups those of the replaced topics that each share group had read
  * @param resent the names of the readers that get all results again
@@ -27,6 +28,7 @@ record Boundary(
         Map<String, List<Long>> inputs,
         Set<String> newInputs,
         Map<String, Long> heldMs,
+        Map<String, Map<String, Long>> clocks,
         Set<String> replaced,
         Map<String, Set<String>> shareGroups,
         Set<String> resent,
@@ -57,7 +59,8 @@ record Boundary(
         moved.put(topic, List.copyOf(offsets));
         Set<String> others = new TreeSet<>(newInputs);
         others.remove(topic);
-        return new Boundary(moved, others, heldMs, union(replaced, Set.of(topic)), shareGroups, resent, closesWindows);
+        return new Boundary(
+                moved, others, heldMs, clocks, union(replaced, Set.of(topic)), shareGroups, resent, closesWindows);
     }
 
     /** Returns a copy for topics that are emptied. If their sources write them again, all their records count as processed. */
@@ -66,11 +69,12 @@ record Boundary(
         left.keySet().removeAll(topics);
         Set<String> lost = new TreeSet<>(inputs.keySet());
         lost.retainAll(topics);
-        return new Boundary(left, union(newInputs, lost), heldMs, replaced, shareGroups, resent, closesWindows);
+        return new Boundary(left, union(newInputs, lost), heldMs, clocks, replaced, shareGroups, resent, closesWindows);
     }
 
     Boundary withResent(Set<String> names) {
-        return new Boundary(inputs, newInputs, heldMs, replaced, shareGroups, union(resent, names), closesWindows);
+        return new Boundary(
+                inputs, newInputs, heldMs, clocks, replaced, shareGroups, union(resent, names), closesWindows);
     }
 
     /** Adds what a further recalculation replaces. Its offsets are those of an unfinished replay, so these ones stay. */
@@ -82,7 +86,8 @@ record Boundary(
         allNew.removeAll(allInputs.keySet());
         Map<String, Set<String>> groups = new TreeMap<>(shareGroups);
         later.shareGroups.forEach((group, topics) -> groups.merge(group, topics, Boundary::union));
-        return new Boundary(allInputs, allNew, heldMs, union(replaced, later.replaced), groups, resent, closesWindows);
+        return new Boundary(
+                allInputs, allNew, heldMs, clocks, union(replaced, later.replaced), groups, resent, closesWindows);
     }
 
     private static Set<String> union(Collection<String> some, Collection<String> others) {

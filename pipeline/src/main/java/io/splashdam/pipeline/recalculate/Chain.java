@@ -5,6 +5,7 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -81,6 +82,14 @@ final class Chain {
                 .forEach((partition, commit) ->
                         commit.heldMs().ifPresent(timeMs -> heldMs.merge(partition.topic(), timeMs, Math::min))));
         return heldMs;
+    }
+
+    /** Returns {@link Boundary#clocks}. */
+    Map<String, Map<String, Long>> clocks() {
+        Map<String, Map<String, Long>> clocks = new TreeMap<>();
+        applications.forEach(
+                part -> clocks.put(part.id(), new StoredApplication(log, part.id()).contributionOfClock()));
+        return clocks;
     }
 
     private static void addGreatest(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> greatest) {

@@ -282,6 +282,7 @@ final class Effects {
                 processed,
                 unread,
                 heldMs,
+                chain.clocks(),
                 replaced,
                 shareGroups,
                 Set.of(),

@@ -8,6 +8,7 @@ import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +49,9 @@ final class Replay {
         this.newInputs = new TreeSet<>(chain.inputs());
         newInputs.removeAll(ends.keySet());
         this.limited = new LimitedRun(instance, Chain.ids(chain.applications), ends, boundary.heldMs());
+        for (ManagedApplication app : instance.apps()) {
+            app.clock().repeat(boundary.clocks().getOrDefault(app.id(), Map.of()));
+        }
         ConnectorHold hold = instance.connectors().hold();
         recipients.stream()
                 .filter(Recipient::isOwnSink)

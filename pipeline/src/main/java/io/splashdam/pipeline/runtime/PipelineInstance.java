@@ -52,8 +52,11 @@ public final class PipelineInstance implements AutoCloseable {
 
     private static final long SLOW_START_NS = 30_000_000_000L;
 
-    /** A plugin does not say when it has caught up with its system. Timers give it this time. */
-    private static final long PLUGIN_START_NS = 30_000_000_000L;
+    /**
+     * After a stop, plugins have to catch up with their systems, and the clients of HTTP sources have to repeat their requests. Neither says
+     * when that is done, so the wall clock fires no timers for this time.
+     */
+    private static final long LATE_SOURCES_NS = 30_000_000_000L;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -271,13 +274,22 @@ public final class PipelineInstance implements AutoCloseable {
 
     /** Lets the sources copy the existing data that has to come first, and then lets all records flow. */
     public void loadAndRelease(boolean isService) throws InterruptedException {
+        boolean mayGetLateRecords = isService && hasLateSources();
         new StartOrder(this, !isService, apps).run();
         release();
         if (isService) {
             plugins.beginService();
         }
         plugins.start(PluginWorker.Load.NONE);
-        flowingFromNs = System.nanoTime() + (parts.plugins().stream().anyMatch(Part::isSource) ? PLUGIN_START_NS : 0);
+        flowingFromNs = System.nanoTime() + (mayGetLateRecords ? LATE_SOURCES_NS : 0);
+    }
+
+    private boolean hasLateSources() {
+        return parts.plugins().stream().anyMatch(Part::isSource)
+                || (connectors.hold().hasReceivers()
+                        && apps.stream()
+                                .anyMatch(app -> !logClient.latestCommittedOffsets(app.id()).values().stream()
+                                        .allMatch(offset -> offset <= 0)));
     }
 
     void release() {

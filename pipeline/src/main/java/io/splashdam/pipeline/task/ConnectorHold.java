@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -77,9 +78,15 @@ public final class ConnectorHold {
 
     /** Ends a {@link #hold} for the sources to which clients send their records. */
     public void releaseReceivers() {
-        tasks.stream()
-                .filter(task -> task instanceof SourceTask source && source.reception != null)
-                .forEach(task -> task.setHeld(false));
+        receivers().forEach(task -> task.setHeld(false));
+    }
+
+    public boolean hasReceivers() {
+        return receivers().findAny().isPresent();
+    }
+
+    private Stream<ConnectorTask> receivers() {
+        return tasks.stream().filter(task -> task instanceof SourceTask source && source.reception != null);
     }
 
     /**

@@ -18,6 +18,8 @@ import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.time.ApplicationClock;
+import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.topology.CallStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -304,5 +306,14 @@ public record StoredApplication(LogClient logClient, String id) {
         String topic = ResetMarker.topicOf(id);
         logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
         CompactedTopic.append(logClient, topic, 0, entries, System.currentTimeMillis());
+    }
+
+    /** Returns what {@link ApplicationClock#repeat} needs after a reset. It is empty without timers. */
+    public Map<String, Long> contributionOfClock() {
+        Map<TopicPartition, CommitMetadata> commits = new HashMap<>();
+        logClient
+                .latestCommits(id)
+                .forEach((input, commit) -> commits.put(input, CommitMetadata.decode(commit.metadata())));
+        return ApplicationClock.contributionIn(commits, definitions().keySet());
     }
 }

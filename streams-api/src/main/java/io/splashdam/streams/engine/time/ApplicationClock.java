@@ -1,16 +1,25 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.broker.cluster.TopicPartition;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Says whether the wall clock may advance the event time of an instance, and collects the progress of its operators with timers over all their
  * tasks (ADR 228). Thread-safe.
  */
 public final class ApplicationClock {
+    private static final String LAG = "lag";
+
     private final Map<String, Progress> byOperator = new ConcurrentHashMap<>();
     private volatile Supplier<Input> input = () -> Input.LIVE;
+
+    private volatile Map<String, Long> earlier = Map.of();
 
     /** Says what it means that no records arrive. */
     public enum Input {
@@ -44,6 +53,49 @@ public final class ApplicationClock {
 
     public Input input() {
         return input.get();
+    }
+
+    /**
+     * Returns what the wall clock has contributed to the time of an application's timers: their least lag, and for the number of each task the event time
+     * that it has reached in this way. The operators are combined, because an edit can change their names.
+     *
+     * @param stores the stored names of the application's stores
+     */
+    public static Map<String, Long> contributionIn(
+            Map<TopicPartition, CommitMetadata> commits, Collection<String> stores) {
+        Set<String> lags = entries(stores, OperatorTimes.LAG);
+        Set<String> times = entries(stores, OperatorTimes.BY_CLOCK);
+        Map<String, Long> found = new TreeMap<>();
+        commits.forEach((input, commit) -> commit.emittedMs().forEach((name, valueMs) -> {
+            // An input can carry the times of a task behind an exchange in memory; see DownstreamTimes.
+            int entryAt = Math.max(0, name.indexOf(OperatorTimes.PREFIX));
+            if (lags.contains(name.substring(entryAt))) {
+                found.merge(LAG, valueMs, Math::min);
+            } else if (times.contains(name.substring(entryAt))) {
+                String task = entryAt == 0
+                        ? String.valueOf(input.partition())
+                        : name.substring(DownstreamTimes.PREFIX.length(), entryAt);
+                found.merge(task, valueMs, Math::max);
+            }
+        }));
+        return found;
+    }
+
+    private static Set<String> entries(Collection<String> stores, String suffix) {
+        return stores.stream().map(store -> OperatorTimes.entry(store + suffix)).collect(Collectors.toSet());
+    }
+
+    /** Lets a replay repeat the {@linkplain #contributionIn contribution} of the wall clock, so that it fires the timers that had fired before. */
+    public void repeat(Map<String, Long> contribution) {
+        earlier = Map.copyOf(contribution);
+    }
+
+    long earlierLagMs() {
+        return earlier.getOrDefault(LAG, Progress.NO_LAG);
+    }
+
+    long earlierTimeMs(String task) {
+        return earlier.getOrDefault(task, WatermarkInput.NONE);
     }
 
     /** Adds the progress of one task of an operator, and returns that of all its tasks. */

@@ -29,6 +29,12 @@ public final class OperatorTimes {
     /** Follows the name of a store in the name of the time that holds have postponed. */
     static final String POSTPONED = " postponed";
 
+    /** Follows the name of a store in the name of the least lag of a {@link TimerClock}. */
+    static final String LAG = " lag";
+
+    /** Follows the name of a store in the name of the event time to which the wall clock has advanced its timers. */
+    static final String BY_CLOCK = " by clock";
+
     /** The operators of one store whose times follow it to other tasks. A cogroup has one for each input. */
     private static final int MAX_MOVED_PER_STORE = 64;
 
@@ -73,7 +79,7 @@ public final class OperatorTimes {
     /** Returns the entries that the operators of a store may have. */
     public static List<String> entries(String store) {
         return Stream.concat(
-                        Stream.of(store + EMITTED),
+                        Stream.of(store + EMITTED, store + LAG, store + BY_CLOCK),
                         Stream.of(store, store + POSTPONED, store + JOINED).flatMap(OperatorTimes::ofEachOperator))
                 .map(OperatorTimes::entry)
                 .toList();

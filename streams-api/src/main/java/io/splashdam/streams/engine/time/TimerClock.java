@@ -28,6 +28,13 @@ public final class TimerClock {
     private final PendingTime time = new PendingTime();
     private LongSupplier nextEffectMs = () -> NEVER;
 
+    private String task = "";
+
+    /** The event time that the wall clock has offered, and how much of that has reached the operator. */
+    private long offeredByClockMs = WatermarkInput.NONE;
+
+    private long reachedByClockMs = WatermarkInput.NONE;
+
     private long newestMs = WatermarkInput.NONE;
     private long lagMs = Progress.NO_LAG;
 
@@ -53,14 +60,20 @@ public final class TimerClock {
      * Connects the operator.
      *
      * @param firstDueMs returns the least event time at which the operator has something to do. An idle operator commits nothing before that
-     * @param name identifies the lag among the committed times
+     * @param store identifies the operator among the committed times
+     * @param partition the number of its task
      */
-    public void connect(LongSupplier firstDueMs, OperatorTimes kept, String name) {
+    public void connect(LongSupplier firstDueMs, OperatorTimes kept, String store, int partition) {
         nextEffectMs = firstDueMs;
+        task = String.valueOf(partition);
         kept.keepAside(
-                name,
+                store + OperatorTimes.LAG,
                 () -> lagMs == Progress.NO_LAG ? WatermarkInput.NONE : Math.max(0, lagMs),
                 committedMs -> lagMs = Math.min(lagMs, committedMs));
+        kept.keepAside(
+                store + OperatorTimes.BY_CLOCK,
+                () -> Math.max(reachedByClockMs, Math.min(offeredByClockMs, clock.timeMs)),
+                committedMs -> reachedByClockMs = Math.max(reachedByClockMs, committedMs));
     }
 
     /** Called with the timestamp of each record, and the time of the wall clock. */
@@ -78,17 +91,19 @@ public final class TimerClock {
     BooleanSupplier endWaits(ApplicationClock application) {
         isEnding = true;
         applied = application.share(clock.node, new Progress(newestMs, lagMs));
-        long wantedMs = applied.newestMs();
+        long wantedMs = Math.max(applied.newestMs(), application.earlierTimeMs(task));
         return () -> time.reachedMs() >= wantedMs;
     }
 
     /** Returns true if the time still waits for the inputs; see {@link PendingTime}. */
     boolean advance(ApplicationClock application, long nowMs, long nextRound, LongUnaryOperator lowerBoundMs) {
         Input input = application.input();
+        lagMs = Math.min(lagMs, application.earlierLagMs());
         followOtherTasks(application, nowMs);
-        time.offer(
-                Math.max(applied.newestMs(), input == Input.LIVE ? byWallClockMs(nowMs) : WatermarkInput.NONE),
-                nextRound);
+        long byClockMs = Math.max(
+                application.earlierTimeMs(task), input == Input.LIVE ? byWallClockMs(nowMs) : WatermarkInput.NONE);
+        offeredByClockMs = Math.max(offeredByClockMs, byClockMs);
+        time.offer(Math.max(applied.newestMs(), byClockMs), nextRound);
         time.advance(lowerBoundMs);
         clock.followedMs = Math.max(clock.followedMs, time.reachedMs());
         if (backlogEndedMs == NEVER && input != Input.INCOMPLETE) {

@@ -99,16 +99,12 @@ public final class TimerOperator implements Operator {
         clock.declareTime(() -> streamTimeMs, this::dueMs, config.graceMs());
         clock.declareHeld(this::heldMs);
         progress.keepTime(config.stateStore(), () -> streamTimeMs, this::advanceTo);
-        progress.operatorTimes().keepAside(keptName(config.stateStore()), () -> calledUpToMs, this::noteCall);
-        timerClock.connect(this::nextEffectMs, progress.operatorTimes(), keptName(config.timerStore()));
+        String stored = progress.storedName(config.stateStore());
+        progress.operatorTimes().keepAside(stored + OperatorTimes.EMITTED, () -> calledUpToMs, this::noteCall);
+        timerClock.connect(this::nextEffectMs, progress.operatorTimes(), stored, context.partition());
         context.postponedSteps().onResume(this::runStep);
         // An earlier run may have left timers.
         wakeUpAt(progress.wallClockMs());
-    }
-
-    /** A time with this name moves to other tasks together with its store. */
-    private String keptName(String store) {
-        return progress.storedName(store) + OperatorTimes.EMITTED;
     }
 
     // ---------------------------------------------------------------- records
