@@ -108,10 +108,10 @@ public final class ConnectorHold {
         return task(name).hasCopiedExistingInput();
     }
 
-    /** Returns true if each source of this process has copied the input that it found at its start, and is still working. */
+    /** Returns true if each source of this process is working, and has no backlog. */
     public boolean areSourcesCurrent() {
         return tasks.stream().filter(ConnectorTask::isSource).allMatch(task -> switch (task.state()) {
-            case RUNNING -> task.hasCopiedExistingInput();
+            case RUNNING -> task.isCurrent();
             case STANDBY, EXHAUSTED -> true;
             case STARTING, PAUSED, RETRYING, FAILED, STOPPED -> false;
         });

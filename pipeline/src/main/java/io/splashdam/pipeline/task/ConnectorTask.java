@@ -126,6 +126,11 @@ public abstract class ConnectorTask implements Runnable {
         return true;
     }
 
+    /** Returns false while a source copies a backlog, such as that of an outage. Called by any thread. */
+    boolean isCurrent() {
+        return true;
+    }
+
     /** Returns true if the source has ended and all its records are committed. */
     abstract boolean isExhausted();
 

@@ -66,6 +66,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private boolean hasReadMarks;
     private volatile boolean hasCopiedExistingInput;
 
+    private volatile boolean isCurrent;
+
     /** What the last poll has returned. */
     private boolean hasBacklog;
 
@@ -168,6 +170,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
                 name, valid, settings.isOnce(), isTable, new TopicHistory(logClient, topic), this::unpark);
         source = reception != null ? reception.receiver().open() : connector.open(context);
         hasBacklog = reception == null;
+        isCurrent = !hasBacklog;
         hasEnded = false;
         show(valid);
     }
@@ -192,6 +195,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             beginLoad();
         }
         hasBacklog = open.poll(this, Math.min(settings.commitBytes(false), maxCommitBytes() - pendingBytes));
+        isCurrent = isCurrent && !hasBacklog;
         hasEnded = settings.isOnce() && !hasBacklog;
         boolean endsLoad = loads.onPolled(hasBacklog);
         if (pendingBytes == 0 && offsets.discardIfRepeated()) {
@@ -215,12 +219,18 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private void onAllCommitted() {
         if (!hasBacklog) {
             hasCopiedExistingInput = true;
+            isCurrent = true;
         }
     }
 
     @Override
     boolean hasCopiedExistingInput() {
         return hasCopiedExistingInput;
+    }
+
+    @Override
+    boolean isCurrent() {
+        return isCurrent;
     }
 
     private boolean isDue() {
