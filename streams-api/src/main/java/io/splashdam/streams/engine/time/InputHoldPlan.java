@@ -35,6 +35,9 @@ final class InputHoldPlan {
 
     private final Set<Node> beforeTimedOutput;
 
+    /** The nodes whose records reach windows without passing timers. Unlike windows, timers wait for no partition that is quiet. */
+    private final Set<Node> beforeWindows;
+
     InputHoldPlan(PipelineGraph graph, Observers observers) {
         this.observers = observers;
         List<Node> closing = observers.nodes().filter(this::closesByTime).toList();
@@ -43,6 +46,9 @@ final class InputHoldPlan {
             Reachable.from(List.of(last), this::withSameTimestamps)
                     .forEach(node -> graceMs.merge(node, ofLastMs, Math::min));
         }
+        this.beforeWindows = Reachable.from(
+                closing,
+                node -> OperatorKind.TIMERS.is(observers.node(node)) ? Stream.empty() : withSameTimestamps(node));
         waiting.addAll(closing);
         if (!graceMs.isEmpty()) {
             waiting.addAll(behindHolders(graph));
@@ -168,7 +174,7 @@ final class InputHoldPlan {
                 delaysOutput,
                 !isOfPipeline || extracts,
                 isOfPipeline && extracts,
-                part.subTopology().isSender() && source.watermarks() == null,
+                part.subTopology().isSender() && source.watermarks() == null && beforeWindows.contains(node),
                 part.application().topology().isReadAsTable(part.subTopology(), source)
                         && !observers.isBeforeWindows(part, source.name()));
     }

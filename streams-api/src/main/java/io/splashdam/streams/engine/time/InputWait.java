@@ -8,7 +8,7 @@ package io.splashdam.streams.engine.time;
  * @param delaysOutput true if time triggers output, such as final results, so that users notice the wait
  * @param hasProducers false if the writers are tasks of the pipeline, whose own inputs hold time for the same timestamps
  * @param awaitsWriters true if the writers are tasks of the pipeline, but their records get their timestamps only here
- * @param isExchanged true if an inserted exchange merges the partitions
+ * @param isExchanged true if an inserted exchange merges the partitions before windows
  * @param readsRowsEarly true for a versioned table. A row that precedes an older row in the log takes the place of that row in the order
  */
 public record InputWait(
