@@ -2,6 +2,7 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
+import io.splashdam.streams.engine.pipeline.ManagedApplication.TimerTime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
  *     greatest of their offsets
  * @param newInputs the input topics that had never been read. All that they have at the replay counts as processed
  * @param heldMs the event time that the windows had not passed, by the topics for which they still waited for late records
+ * @param timers how far the wall clock had advanced the operators with timers, by application and operator
  * @param replaced the topics that are written again
  * @param shareGroups those of the replaced topics that each share group had read
  * @param resent the names of the readers that get all results again
@@ -27,6 +29,7 @@ record Boundary(
         Map<String, List<Long>> inputs,
         Set<String> newInputs,
         Map<String, Long> heldMs,
+        Map<String, Map<String, TimerTime>> timers,
         Set<String> replaced,
         Map<String, Set<String>> shareGroups,
         Set<String> resent,
@@ -57,7 +60,8 @@ record Boundary(
         moved.put(topic, List.copyOf(offsets));
         Set<String> others = new TreeSet<>(newInputs);
         others.remove(topic);
-        return new Boundary(moved, others, heldMs, union(replaced, Set.of(topic)), shareGroups, resent, closesWindows);
+        return new Boundary(
+                moved, others, heldMs, timers, union(replaced, Set.of(topic)), shareGroups, resent, closesWindows);
     }
 
     /** Returns a copy for topics that are emptied. If their sources write them again, all their records count as processed. */
@@ -66,11 +70,12 @@ record Boundary(
         left.keySet().removeAll(topics);
         Set<String> lost = new TreeSet<>(inputs.keySet());
         lost.retainAll(topics);
-        return new Boundary(left, union(newInputs, lost), heldMs, replaced, shareGroups, resent, closesWindows);
+        return new Boundary(left, union(newInputs, lost), heldMs, timers, replaced, shareGroups, resent, closesWindows);
     }
 
     Boundary withResent(Set<String> names) {
-        return new Boundary(inputs, newInputs, heldMs, replaced, shareGroups, union(resent, names), closesWindows);
+        return new Boundary(
+                inputs, newInputs, heldMs, timers, replaced, shareGroups, union(resent, names), closesWindows);
     }
 
     /** Adds what a further recalculation replaces. Its offsets are those of an unfinished replay, so these ones stay. */
@@ -82,7 +87,8 @@ record Boundary(
         allNew.removeAll(allInputs.keySet());
         Map<String, Set<String>> groups = new TreeMap<>(shareGroups);
         later.shareGroups.forEach((group, topics) -> groups.merge(group, topics, Boundary::union));
-        return new Boundary(allInputs, allNew, heldMs, union(replaced, later.replaced), groups, resent, closesWindows);
+        return new Boundary(
+                allInputs, allNew, heldMs, timers, union(replaced, later.replaced), groups, resent, closesWindows);
     }
 
     private static Set<String> union(Collection<String> some, Collection<String> others) {

@@ -12,6 +12,7 @@ import io.splashdam.pipeline.runtime.Failures;
 import io.splashdam.pipeline.runtime.LimitedRun;
 import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.ManagedApplication.TimerTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +47,9 @@ final class Effects {
 
     /** The event time that the windows still wait for after {@link #deliver}, by topic. */
     private Map<String, Long> heldMs = Map.of();
+
+    /** See {@link Boundary#timers}. It stays empty for the applications that {@link #deliver} cannot run. */
+    private Map<String, Map<String, TimerTime>> timers = Map.of();
 
     /** @param replaced the topics that the recalculation writes again */
     Effects(Review review, Set<String> replaced) {
@@ -256,7 +260,7 @@ final class Effects {
         Map<String, List<Long>> ends = new TreeMap<>(chain.processed());
         chain.inputs().forEach(topic -> ends.putIfAbsent(topic, List.of()));
         try {
-            LimitedRun.deliver(instance, started, Chain.ids(chain.applications), ends, heldMs);
+            timers = LimitedRun.deliver(instance, started, Chain.ids(chain.applications), ends, heldMs);
         } catch (RuntimeException e) {
             throw Failures.convert(e);
         }
@@ -282,6 +286,7 @@ final class Effects {
                 processed,
                 unread,
                 heldMs,
+                timers,
                 replaced,
                 shareGroups,
                 Set.of(),

@@ -48,6 +48,7 @@ final class Replay {
         this.newInputs = new TreeSet<>(chain.inputs());
         newInputs.removeAll(ends.keySet());
         this.limited = new LimitedRun(instance, Chain.ids(chain.applications), ends, boundary.heldMs());
+        limited.continueTimers(boundary.timers());
         ConnectorHold hold = instance.connectors().hold();
         recipients.stream()
                 .filter(Recipient::isOwnSink)

@@ -7,11 +7,13 @@ import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
+import io.splashdam.streams.engine.pipeline.ManagedApplication.TimerTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -57,8 +59,9 @@ public final class LimitedRun {
      *
      * @param started applications and sinks whose topics exist
      * @param applicationIds those of the applications that process records
+     * @return the argument of {@link #continueTimers} for a replay of that input
      */
-    public static void deliver(
+    public static Map<String, Map<String, TimerTime>> deliver(
             PipelineInstance stopped,
             PartGraph started,
             Set<String> applicationIds,
@@ -74,7 +77,16 @@ public final class LimitedRun {
             limited.drain(started.connectors(), Goal.END, () -> false);
             instance.close();
             instance.expectCleanStop();
+            return limited.applications.stream()
+                    .collect(Collectors.toMap(
+                            PipelineApplication::id,
+                            each -> instance.app(each.id()).timerTimes()));
         }
+    }
+
+    /** Lets {@link #process} fire the timers that only the wall clock had fired. The times are by application and operator. */
+    public void continueTimers(Map<String, Map<String, TimerTime>> times) {
+        applications.forEach(each -> instance.app(each.id()).continueTimers(times.getOrDefault(each.id(), Map.of())));
     }
 
     /** Lets the sources of further topics copy their existing data, and limits these topics to what they have then. */

@@ -19,7 +19,6 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
-import io.splashdam.streams.engine.time.ApplicationClock.Input;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -115,16 +114,16 @@ public final class PipelineInstance implements AutoCloseable {
         this.connectors = new ConnectRunner(parts.id(), limitedLog(), registry);
         this.paused = new PausedParts(parts.id(), logClient, InstantSource.system());
         connectors.onChange(signals::onChange);
-        apps.forEach(app -> app.clock().setInput(this::input));
+        apps.forEach(app -> app.describeInput(this::isInputComplete, paused::isService));
     }
 
-    /** Says whether quiet topics mean that nothing happens, so that timers may fire. Called by the stream threads. */
-    private Input input() {
+    /** Returns true if the sources have copied all that has happened, so that timers may fire. Called by the stream threads. */
+    private boolean isInputComplete() {
         Long fromNs = flowingFromNs;
         if (fromNs == null || !paused.isService()) {
-            return fromNs == null ? Input.INCOMPLETE : Input.BOUNDED;
+            return fromNs != null;
         }
-        return System.nanoTime() - fromNs >= 0 && connectors.hold().areSourcesCurrent() ? Input.LIVE : Input.INCOMPLETE;
+        return System.nanoTime() - fromNs >= 0 && connectors.hold().areSourcesCurrent();
     }
 
     /** Returns an instance of some of the parts that has not started. The same request stops both instances. */

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.runtime;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +10,10 @@ import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.RunOptions;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -27,7 +32,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
@@ -92,7 +100,7 @@ class TimersIT {
         write(List.of(new Event("orders", "paid", orderedMs), new Event("orders", "unpaid", orderedMs + 1)));
         run(definition, new RunOptions());
         write(List.of(new Event("payments", "paid", orderedMs + 1_000)));
-        await().until(() -> System.currentTimeMillis() > orderedMs + 7_000);
+        awaitWallClock(orderedMs + 7_000);
 
         run(definition, new RunOptions());
         assertThat(alerts()).as("a run does not follow the wall clock").isEmpty();
@@ -103,6 +111,136 @@ class TimersIT {
             assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
         }
         assertThat(alerts()).containsExactly("unpaid@" + (orderedMs + 4_001));
+    }
+
+    /** Before windows, a payment would hold the time of its partition for two minutes. */
+    @Test
+    void aPaymentInATopicWithOtherPartitionsDoesNotDelayAnAlert() throws Exception {
+        try (Pipeline service = unpaid(Duration.ofSeconds(1)).build(Embedded.on(splashdam))) {
+            service.serve();
+            assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            long orderedMs = System.currentTimeMillis();
+            write(List.of(
+                    new Event("payments", "paid", orderedMs),
+                    new Event("orders", "paid", orderedMs),
+                    new Event("orders", "unpaid", orderedMs)));
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> !alerts().isEmpty());
+            assertThat(alerts()).containsExactly("unpaid@" + (orderedMs + 1_000));
+        }
+    }
+
+    @Test
+    void aSourceCopiesTheBacklogOfItsOutageBeforeTheWallClockFiresTimers() throws Exception {
+        long orderedMs = System.currentTimeMillis();
+        var payment = new SourceRecord(-1, orderedMs + 1_000, "paid".getBytes(UTF_8), new byte[1], List.of());
+        var polls = new AtomicInteger();
+        SourceConnector payments = context -> {
+            if (polls.get() > 0 && System.currentTimeMillis() < orderedMs + 7_000) {
+                throw new RetriableFailure("the database is still down", null);
+            }
+            return (output, maxBytes) -> {
+                int poll = polls.incrementAndGet();
+                if (poll == 2) {
+                    throw new RetriableFailure("the database is down", null);
+                } else if (poll == 3) {
+                    // The first query after the outage is slow.
+                    awaitWallClock(System.currentTimeMillis() + 1_500);
+                    output.add("table", payment);
+                }
+                return false;
+            };
+        };
+        write(List.of(new Event("orders", "paid", orderedMs), new Event("orders", "unpaid", orderedMs)));
+
+        try (Pipeline service =
+                unpaid(Duration.ofSeconds(4)).source("payments", payments).build(Embedded.on(splashdam))) {
+            service.serve();
+            await().atMost(Duration.ofMinutes(1)).until(() -> !alerts().isEmpty());
+            assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        }
+
+        assertThat(alerts()).containsExactly("unpaid@" + (orderedMs + 4_000));
+    }
+
+    @Test
+    void aRecalculationDoesNotSendTheAlertsOfTheWallClockAgain() throws Exception {
+        List<String> sent = new CopyOnWriteArrayList<>();
+        SinkConnector pager = context -> (alerts, offsets) ->
+                alerts.forEach(alert -> sent.add(TEXT.deserializer().deserialize("alerts", alert.key())));
+        PipelineBuilder definition = unpaid(Duration.ofSeconds(1)).sink("alerts", pager);
+        try (Pipeline service = definition.build(Embedded.on(splashdam))) {
+            service.serve();
+            write(List.of(new Event("orders", "first", System.currentTimeMillis())));
+            await().atMost(Duration.ofMinutes(1)).until(() -> !sent.isEmpty());
+            assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        }
+        write(List.of(new Event("orders", "second", System.currentTimeMillis())));
+
+        try (Pipeline service = definition.build(Embedded.on(splashdam))) {
+            service.recalculate(new RecalculateOptions().all());
+            service.serve();
+            await().atMost(Duration.ofMinutes(1)).until(() -> sent.contains("second"));
+        }
+
+        assertThat(sent).containsExactly("first", "second");
+        assertThat(alerts()).hasSize(2);
+    }
+
+    @Test
+    void aShorterSilenceAppliesFromTheNextRecordOfAKey() throws Exception {
+        Function<Duration, PipelineBuilder> silence = duration ->
+                pipeline(builder -> input(builder, "orders").silentFor(duration).to("alerts"));
+        write(List.of(new Event("orders", "a", FIRST_DAY_MS)));
+        run(silence.apply(Duration.ofDays(1)), new RunOptions());
+
+        write(List.of(
+                new Event("orders", "a", FIRST_DAY_MS + HOUR_MS),
+                new Event("orders", "b", FIRST_DAY_MS + 3 * HOUR_MS)));
+        run(silence.apply(Duration.ofHours(1)), new RunOptions());
+
+        assertThat(alerts()).containsExactly("a@" + (FIRST_DAY_MS + 2 * HOUR_MS));
+    }
+
+    @Test
+    void aQueuedRecordAndATimerThatFailAreNamedAndCanBeSkipped() throws Exception {
+        PipelineBuilder definition = pipeline(builder -> input(builder, "orders")
+                .process(
+                        Void.class,
+                        String.class,
+                        (value, order) -> {
+                            failIf(order.key().equals("bad record"));
+                            order.setTimer("due", order.eventTime());
+                        },
+                        (timer, order) -> {
+                            failIf(order.key().equals("bad timer"));
+                            order.emit(timer);
+                        })
+                .to("alerts"));
+        try (Pipeline service = definition.build(Embedded.on(splashdam))) {
+            service.serve();
+            for (String key : List.of("bad record", "bad timer")) {
+                write(List.of(new Event("orders", key, System.currentTimeMillis())));
+                await().atMost(Duration.ofMinutes(1))
+                        .until(() -> !service.paused().isEmpty());
+                assertThat(service.paused().get(0).record()).contains(key.equals("bad timer") ? key : "orders");
+                assertThat(service.skip(service.paused().get(0))).isTrue();
+            }
+            write(List.of(new Event("orders", "good", System.currentTimeMillis())));
+            await().atMost(Duration.ofMinutes(1)).until(() -> !alerts().isEmpty());
+        }
+
+        assertThat(alerts()).singleElement().asString().startsWith("good@");
+    }
+
+    private static void failIf(boolean isBad) {
+        if (isBad) {
+            throw new IllegalStateException("the function fails");
+        }
+    }
+
+    private static void awaitWallClock(long timeMs) {
+        await().until(() -> System.currentTimeMillis() > timeMs);
     }
 
     @Test
@@ -125,7 +263,7 @@ class TimersIT {
         run(definition, new RunOptions());
         long stoppedMs = System.currentTimeMillis();
         write(List.of(new Event("orders", "cancelled", FIRST_DAY_MS + 1)));
-        await().until(() -> System.currentTimeMillis() > stoppedMs + 4_000);
+        awaitWallClock(stoppedMs + 4_000);
 
         try (Pipeline service = definition.build(Embedded.on(splashdam))) {
             service.serve();

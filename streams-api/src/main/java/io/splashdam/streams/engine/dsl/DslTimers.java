@@ -47,7 +47,7 @@ final class DslTimers<K, V> {
             BiConsumer<String, KeyContext<Object, Object, Object>> ofTimers)
             implements KeyFunction {
         @Override
-        public void onRecord(Field value, KeyContext<Object, Object, Object> key) {
+        public void onRecord(Field value, boolean isLate, KeyContext<Object, Object, Object> key) {
             ofRecords.accept(value.get(), key);
         }
 

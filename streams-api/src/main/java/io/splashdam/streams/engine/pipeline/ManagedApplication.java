@@ -15,11 +15,13 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.time.ApplicationClock;
+import io.splashdam.streams.engine.time.ApplicationClock.Input;
 import io.splashdam.streams.engine.time.ReplayTimes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -125,7 +127,41 @@ public final class ManagedApplication {
         return lifecycle.context().supervision();
     }
 
-    public ApplicationClock clock() {
+    /**
+     * Says what it means for timers that no records arrive (ADR 228). The stream threads call the suppliers often.
+     *
+     * @param isComplete returns false while a source has yet to copy what has happened
+     * @param isService returns false in a run, where only records advance time
+     */
+    public void describeInput(BooleanSupplier isComplete, BooleanSupplier isService) {
+        clock().setInput(() -> {
+            Input ofComplete = isService.getAsBoolean() ? Input.LIVE : Input.BOUNDED;
+            return isComplete.getAsBoolean() ? ofComplete : Input.INCOMPLETE;
+        });
+    }
+
+    /**
+     * Says how the wall clock has advanced an operator with timers. A pipeline stores it as JSON.
+     *
+     * @param passedMs the event time that the wall clock has led to, or -1
+     * @param lagMs how far event time is behind the wall clock
+     */
+    public record TimerTime(long passedMs, long lagMs) {}
+
+    /** Returns the times by operator, also after the application has been closed. */
+    public Map<String, TimerTime> timerTimes() {
+        Map<String, TimerTime> times = new TreeMap<>();
+        clock().progress()
+                .forEach((operator, each) -> times.put(operator, new TimerTime(each.passedMs(), each.lagMs())));
+        return times;
+    }
+
+    /** Lets the operators reach earlier {@link #timerTimes} at the end of their input. */
+    public void continueTimers(Map<String, TimerTime> times) {
+        times.forEach((operator, each) -> clock().continueFrom(operator, each.passedMs(), each.lagMs()));
+    }
+
+    private ApplicationClock clock() {
         return lifecycle.context().applicationClock();
     }
 

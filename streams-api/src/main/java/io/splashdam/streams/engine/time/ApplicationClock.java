@@ -27,13 +27,17 @@ public final class ApplicationClock {
     /**
      * @param newestMs the greatest timestamp of the records, or -1
      * @param lagMs the least time from the timestamp of a record to its processing, or {@link #NO_LAG}
+     * @param passedMs the event time that the wall clock has led to, or -1
      */
-    record Progress(long newestMs, long lagMs) {
+    public record Progress(long newestMs, long lagMs, long passedMs) {
         static final long NO_LAG = Long.MAX_VALUE;
-        static final Progress NONE = new Progress(WatermarkInput.NONE, NO_LAG);
+        static final Progress NONE = new Progress(WatermarkInput.NONE, NO_LAG, WatermarkInput.NONE);
 
         Progress and(Progress other) {
-            return new Progress(Math.max(newestMs, other.newestMs), Math.min(lagMs, other.lagMs));
+            return new Progress(
+                    Math.max(newestMs, other.newestMs),
+                    Math.min(lagMs, other.lagMs),
+                    Math.max(passedMs, other.passedMs));
         }
     }
 
@@ -44,6 +48,16 @@ public final class ApplicationClock {
 
     public Input input() {
         return input.get();
+    }
+
+    /** Returns the progress of each operator. */
+    public Map<String, Progress> progress() {
+        return Map.copyOf(byOperator);
+    }
+
+    /** Lets an operator continue from the {@link #progress} that a replay of its records cannot restore. */
+    public void continueFrom(String operator, long passedMs, long lagMs) {
+        share(operator, new Progress(WatermarkInput.NONE, lagMs, passedMs));
     }
 
     /** Adds the progress of one task of an operator, and returns that of all its tasks. */

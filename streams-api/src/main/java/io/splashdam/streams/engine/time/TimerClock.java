@@ -30,6 +30,7 @@ public final class TimerClock {
 
     private long newestMs = WatermarkInput.NONE;
     private long lagMs = Progress.NO_LAG;
+    private long passedMs = WatermarkInput.NONE;
 
     /** The progress of all tasks at {@link #sampledAtMs}. It applies after the wait, because older records may be on their way to this task. */
     private Progress sample = Progress.NONE;
@@ -53,14 +54,16 @@ public final class TimerClock {
      * Connects the operator.
      *
      * @param firstDueMs returns the least event time at which the operator has something to do. An idle operator commits nothing before that
-     * @param name identifies the lag among the committed times
+     * @param lagName identifies the lag among the committed times
+     * @param passedName identifies the event time that the wall clock has led to
      */
-    public void connect(LongSupplier firstDueMs, OperatorTimes kept, String name) {
+    public void connect(LongSupplier firstDueMs, OperatorTimes kept, String lagName, String passedName) {
         nextEffectMs = firstDueMs;
         kept.keepAside(
-                name,
+                lagName,
                 () -> lagMs == Progress.NO_LAG ? WatermarkInput.NONE : Math.max(0, lagMs),
                 committedMs -> lagMs = Math.min(lagMs, committedMs));
+        kept.keepAside(passedName, () -> passedMs, committedMs -> passedMs = Math.max(passedMs, committedMs));
     }
 
     /** Called with the timestamp of each record, and the time of the wall clock. */
@@ -77,8 +80,12 @@ public final class TimerClock {
     /** Skips the waits, because the input has ended. Returns a test for whether the task has reached the time of the other tasks. */
     BooleanSupplier endWaits(ApplicationClock application) {
         isEnding = true;
-        applied = application.share(clock.node, new Progress(newestMs, lagMs));
-        long wantedMs = applied.newestMs();
+        Progress ofAll = share(application);
+        // After a replay, these are the values from before the recalculation.
+        lagMs = ofAll.lagMs();
+        passedMs = ofAll.passedMs();
+        long wantedMs = Math.max(ofAll.newestMs(), passedMs);
+        applied = new Progress(wantedMs, lagMs, passedMs);
         return () -> time.reachedMs() >= wantedMs;
     }
 
@@ -91,6 +98,9 @@ public final class TimerClock {
                 nextRound);
         time.advance(lowerBoundMs);
         clock.followedMs = Math.max(clock.followedMs, time.reachedMs());
+        if (time.reachedMs() > applied.newestMs()) {
+            passedMs = Math.max(passedMs, time.reachedMs());
+        }
         if (backlogEndedMs == NEVER && input != Input.INCOMPLETE) {
             followBacklog(nowMs, nextRound, lowerBoundMs);
         }
@@ -98,12 +108,16 @@ public final class TimerClock {
     }
 
     private void followOtherTasks(ApplicationClock application, long nowMs) {
-        Progress ofAll = application.share(clock.node, new Progress(newestMs, lagMs));
+        Progress ofAll = share(application);
         if (Math.abs(nowMs - sampledAtMs) >= waitMs) {
             applied = applied.and(waitMs == 0 ? ofAll : sample);
             sample = ofAll;
             sampledAtMs = nowMs;
         }
+    }
+
+    private Progress share(ApplicationClock application) {
+        return application.share(clock.node, new Progress(newestMs, lagMs, passedMs));
     }
 
     private long byWallClockMs(long nowMs) {

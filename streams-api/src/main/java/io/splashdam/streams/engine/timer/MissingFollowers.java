@@ -77,7 +77,7 @@ public final class MissingFollowers implements KeyFunction {
     }
 
     @Override
-    public void onRecord(Field value, KeyContext<Object, Object, Object> key) {
+    public void onRecord(Field value, boolean isLate, KeyContext<Object, Object, Object> key) {
         read(key);
         long timeMs = key.eventTime().toEpochMilli();
         if (value.isNull()) {

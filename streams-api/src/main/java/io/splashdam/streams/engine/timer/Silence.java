@@ -10,11 +10,12 @@ public record Silence(long durationMs) implements KeyFunction {
     private static final String TIMER = "silence";
 
     @Override
-    public void onRecord(Field value, KeyContext<Object, Object, Object> key) {
+    public void onRecord(Field value, boolean isLate, KeyContext<Object, Object, Object> key) {
         Instant end = key.eventTime().plusMillis(durationMs);
         Instant pending = key.timer(TIMER);
-        // A late record is not the last one.
-        if (pending == null || !end.isBefore(pending)) {
+        // Only a late record may not be the last one. The timer alone cannot show that, because the duration may have
+        // changed.
+        if (!isLate || pending == null || !end.isBefore(pending)) {
             key.setState(value.get());
             key.setTimer(TIMER, end);
         }

@@ -100,7 +100,11 @@ public final class TimerOperator implements Operator {
         clock.declareHeld(this::heldMs);
         progress.keepTime(config.stateStore(), () -> streamTimeMs, this::advanceTo);
         progress.operatorTimes().keepAside(keptName(config.stateStore()), () -> calledUpToMs, this::noteCall);
-        timerClock.connect(this::nextEffectMs, progress.operatorTimes(), keptName(config.timerStore()));
+        timerClock.connect(
+                this::nextEffectMs,
+                progress.operatorTimes(),
+                keptName(config.timerStore()),
+                keptName(config.queueStore()));
         context.postponedSteps().onResume(this::runStep);
         // An earlier run may have left timers.
         wakeUpAt(progress.wallClockMs());
@@ -154,9 +158,10 @@ public final class TimerOperator implements Operator {
 
     private void callWithRecord(byte[] key, Row row) {
         long earlierCallMs = calledUpToMs;
-        call(key, row, call -> function.onRecord(row.value(), call));
+        boolean isLate = row.timestampMs() < earlierCallMs;
+        call(key, row, call -> function.onRecord(row.value(), isLate, call));
         noteCall(row.timestampMs());
-        if (row.timestampMs() < earlierCallMs) {
+        if (isLate) {
             context.drops()
                     .addAfterResult(
                             row,
@@ -258,24 +263,29 @@ public final class TimerOperator implements Operator {
                 queued.timestampMs(),
                 queued.headers(),
                 queued.source().origin());
+        runFor(row, () -> callWithRecord(key, row));
+    }
+
+    /** Attributes a failure to a due record or timer, so that it is reported and skipped instead of the record that has made it due. */
+    private void runFor(Row due, Runnable action) {
         try {
-            callWithRecord(key, row);
+            action.run();
         } catch (OperatorFailure e) {
             throw e;
         } catch (Exception e) {
-            // This record is skipped, and not the one whose arrival has made it due.
-            OperatorFailureHandler.handle(context.failureHandler(), context.name(), row, e);
+            OperatorFailureHandler.handle(context.failureHandler(), context.name(), due, e);
         }
     }
 
     /** Removes the first timer of a key before its function is called, so that an exception handler can skip it. */
     private void fire(byte[] key, Clock ofTimer, long timestampMs) {
         KeyTimers timers = stores.timers(key);
-        String name = Objects.requireNonNull(timers.first(ofTimer)).name();
-        stores.replaceTimers(key, timers, timers.without(name));
+        KeyTimers.Timer timer = Objects.requireNonNull(timers.first(ofTimer));
+        stores.replaceTimers(key, timers, timers.without(timer.name()));
         Row row = new Row(Field.of(key, stores.keys), Field.NULL, timestampMs, List.of(), null);
-        OperatorFailureHandler.run(
-                context.failureHandler(), context.name(), () -> call(key, row, call -> function.onTimer(name, call)));
+        // Unlike the event time of a wall-clock timer, its own time is the same in each attempt.
+        Row due = new Row(row.key(), Field.NULL, timer.time().toEpochMilli(), List.of(), null);
+        runFor(due, () -> call(key, row, call -> function.onTimer(timer.name(), call)));
     }
 
     @Override
