@@ -28,6 +28,7 @@ import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
+import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Watermarks;
 import java.nio.file.Files;
@@ -191,7 +192,10 @@ class RepeatedEffectsIT {
                 .application("silences", builder -> {
                     var read = builder.stream("beats", Consumed.with(Serdes.String(), Serdes.String()));
                     var beats = version.equals("first") ? read : read.filter((key, value) -> !value.isEmpty());
-                    (regroups ? beats.groupBy((key, value) -> value, Grouped.with(Serdes.String(), Serdes.String())) : beats.groupByKey())
+                    (regroups
+                                    ? beats.groupBy(
+                                            (key, value) -> value, Grouped.with(Serdes.String(), Serdes.String()))
+                                    : beats.groupByKey())
                             .silentFor(Duration.ofMillis(500))
                             .to("alerts");
                 })

@@ -50,7 +50,7 @@ final class Replay {
         newInputs.removeAll(ends.keySet());
         this.limited = new LimitedRun(instance, Chain.ids(chain.applications), ends, boundary.heldMs());
         for (ManagedApplication app : instance.apps()) {
-            app.clock().repeat(boundary.clocks().getOrDefault(app.id(), Map.of()));
+            app.repeatClock(boundary.clocks().getOrDefault(app.id(), Map.of()));
         }
         ConnectorHold hold = instance.connectors().hold();
         recipients.stream()

@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.time.ApplicationClock;
+import io.splashdam.streams.engine.time.ApplicationClock.Input;
 import io.splashdam.streams.engine.time.ReplayTimes;
 import java.time.Duration;
 import java.util.List;
@@ -125,7 +126,25 @@ public final class ManagedApplication {
         return lifecycle.context().supervision();
     }
 
-    public ApplicationClock clock() {
+    /**
+     * Says what it means for timers that no records arrive (ADR 228). The stream threads call the suppliers often.
+     *
+     * @param isComplete returns false while a source has yet to copy what has happened
+     * @param isService returns false in a run, where only records advance time
+     */
+    public void describeInput(BooleanSupplier isComplete, BooleanSupplier isService) {
+        clock().setInput(() -> {
+            Input ofComplete = isService.getAsBoolean() ? Input.LIVE : Input.BOUNDED;
+            return isComplete.getAsBoolean() ? ofComplete : Input.INCOMPLETE;
+        });
+    }
+
+    /** Lets a replay fire the timers that the wall clock had fired; see {@link StoredApplication#contributionOfClock}. */
+    public void repeatClock(Map<String, Long> contribution) {
+        clock().repeat(contribution);
+    }
+
+    private ApplicationClock clock() {
         return lifecycle.context().applicationClock();
     }
 

@@ -50,7 +50,7 @@ public final class TimerOperator implements Operator {
     private final TaskProgress progress;
     private final EventClock clock;
     private final TimerClock timerClock;
-    private final int maxCallsPerStep;
+
     private final ByteSink buffer = new ByteSink(256);
 
     private long streamTimeMs = TaskProgress.NONE;
@@ -94,7 +94,6 @@ public final class TimerOperator implements Operator {
         this.progress = context.progress();
         this.clock = context.clock();
         this.timerClock = progress.clock().timerClock(context.name());
-        this.maxCallsPerStep = context.commitsEachRecord() ? Integer.MAX_VALUE : CLOSING_STEP_RECORDS;
 
         clock.declareTime(() -> streamTimeMs, this::dueMs, config.graceMs());
         clock.declareHeld(this::heldMs);
@@ -150,9 +149,10 @@ public final class TimerOperator implements Operator {
 
     private void callWithRecord(byte[] key, Row row) {
         long earlierCallMs = calledUpToMs;
-        call(key, row, call -> function.onRecord(row.value(), call));
+        boolean isLate = row.timestampMs() < earlierCallMs;
+        call(key, row, call -> function.onRecord(row.value(), isLate, call));
         noteCall(row.timestampMs());
-        if (row.timestampMs() < earlierCallMs) {
+        if (isLate) {
             context.drops()
                     .addAfterResult(
                             row,
@@ -221,7 +221,7 @@ public final class TimerOperator implements Operator {
         }
         isReleasing = true;
         for (int calls = 0; nextEffectMs() <= streamTimeMs; calls++) {
-            if (calls == maxCallsPerStep) {
+            if (isStepOver(calls)) {
                 context.postponedSteps().add(this::runStep);
                 return true;
             }
@@ -229,6 +229,13 @@ public final class TimerOperator implements Operator {
         }
         isReleasing = false;
         return true;
+    }
+
+    /** A slow function must not keep the thread from committing. A test driver has no such limits. */
+    private boolean isStepOver(int calls) {
+        return !context.commitsEachRecord()
+                && calls > 0
+                && (calls == CLOSING_STEP_RECORDS || context.thread().shouldYield());
     }
 
     private void runStep() {
@@ -254,24 +261,29 @@ public final class TimerOperator implements Operator {
                 queued.timestampMs(),
                 queued.headers(),
                 queued.source().origin());
+        runFor(row, () -> callWithRecord(key, row));
+    }
+
+    /** Attributes a failure to a due record or timer, so that it is reported and skipped instead of the record that has made it due. */
+    private void runFor(Row due, Runnable action) {
         try {
-            callWithRecord(key, row);
+            action.run();
         } catch (OperatorFailure e) {
             throw e;
         } catch (Exception e) {
-            // This record is skipped, and not the one whose arrival has made it due.
-            OperatorFailureHandler.handle(context.failureHandler(), context.name(), row, e);
+            OperatorFailureHandler.handle(context.failureHandler(), context.name(), due, e);
         }
     }
 
     /** Removes the first timer of a key before its function is called, so that an exception handler can skip it. */
     private void fire(byte[] key, Clock ofTimer, long timestampMs) {
         KeyTimers timers = stores.timers(key);
-        String name = Objects.requireNonNull(timers.first(ofTimer)).name();
-        stores.replaceTimers(key, timers, timers.without(name));
+        KeyTimers.Timer timer = Objects.requireNonNull(timers.first(ofTimer));
+        stores.replaceTimers(key, timers, timers.without(timer.name()));
         Row row = new Row(Field.of(key, stores.keys), Field.NULL, timestampMs, List.of(), null);
-        OperatorFailureHandler.run(
-                context.failureHandler(), context.name(), () -> call(key, row, call -> function.onTimer(name, call)));
+        // Unlike the event time of a wall-clock timer, its own time is the same in each attempt.
+        Row due = new Row(row.key(), Field.NULL, timer.time().toEpochMilli(), List.of(), null);
+        runFor(due, () -> call(key, row, call -> function.onTimer(timer.name(), call)));
     }
 
     @Override
@@ -306,7 +318,7 @@ public final class TimerOperator implements Operator {
             wakeUpAt(nowMs + BACKLOG_CHECK_MS);
             return;
         }
-        for (int calls = 0; calls < maxCallsPerStep && stores.byWallClock.firstMs() <= nowMs; calls++) {
+        for (int calls = 0; !isStepOver(calls) && stores.byWallClock.firstMs() <= nowMs; calls++) {
             byte[] key = DueQueue.key(Objects.requireNonNull(stores.byWallClock.first()));
             fire(key, Clock.WALL_CLOCK, Math.max(0, Math.max(dueMs(), calledUpToMs)));
             release();
