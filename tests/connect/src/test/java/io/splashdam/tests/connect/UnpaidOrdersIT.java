@@ -1,15 +1,12 @@
-package io.splashdam.samples.unpaid;
+package io.splashdam.tests.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
 import io.splashdam.connect.jdbc.Postgres;
-import io.splashdam.pipeline.Pipeline;
-import io.splashdam.streams.embedded.Embedded;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -26,23 +23,39 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the service with a PostgreSQL server, a client of its webhook, and a receiver of its alerts. */
+/** Runs the sample of docs/guides/recipes/live-service.md as a program, with a PostgreSQL server, a client of its webhook, and a receiver of its alerts. */
 @Timeout(120)
 class UnpaidOrdersIT {
+    private static final Path SAMPLE = Path.of(
+                    "../../samples/src/main/java/io/splashdam/samples/unpaid/UnpaidOrders.java")
+            .toAbsolutePath();
+
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<String> alerts = new CopyOnWriteArrayList<>();
     private final int port = FreePorts.next();
 
     @Test
     void theTableTheQueryAndTheAlertFollowTheWebhook(@TempDir Path directory) throws Exception {
-        Postgres postgres = Postgres.shared();
+
         HttpServer receiver = startReceiver();
-        URI alertUrl = URI.create("http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
-        try (Splashdam log = Splashdam.open(directory);
-                Pipeline pipeline = UnpaidOrders.pipeline(postgres.database(), alertUrl)
-                        .set("http", port)
-                        .build(Embedded.on(log))) {
-            pipeline.serve();
+        try (var postgres = Postgres.start();
+                var machine = new Machine(directory)) {
+            machine.environment.put("DATABASE_URL", postgres.url() + "?user=splashdam");
+            machine.environment.put(
+                    "ALERT_URL", "http://127.0.0.1:" + receiver.getAddress().getPort() + "/");
+            String java = ProcessHandle.current().info().command().orElseThrow();
+            machine.start(List.of(
+                            java,
+                            "-XX:TieredStopAtLevel=1",
+                            "-cp",
+                            Machine.INSTALLATION + "/lib/*",
+                            SAMPLE.toString(),
+                            "serve",
+                            "--http",
+                            "" + port,
+                            "--console",
+                            "off"))
+                    .field("http");
             // The deadline of both orders is a second after the newest event, so only the wall clock can pass it.
             Instant now = Instant.now();
             Instant placed = now.minus(Duration.ofMinutes(30)).plusSeconds(1);
@@ -50,10 +63,9 @@ class UnpaidOrdersIT {
             send(unpaid + event("e3", "o2", "paid", now) + event("e2", "o2", "placed", placed) + unpaid);
 
             await().atMost(Duration.ofMinutes(1)).until(() -> !alerts.isEmpty());
-            assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            await().untilAsserted(() -> assertThat(statuses(postgres)).isEqualTo("o1 placed, o2 paid"));
 
             assertThat(alerts).singleElement().asString().contains("\"order\":\"o1\"");
-            assertThat(statuses(postgres)).isEqualTo("o1 placed, o2 paid");
             assertThat(call(HttpRequest.newBuilder(address("stores/orders/o2"))))
                     .contains("paid");
             assertThat(call(HttpRequest.newBuilder(address("stores/unpaid-timers/o2"))))
