@@ -1,6 +1,7 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.JsonTokenId;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -11,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.NumberDeserializers;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
@@ -39,6 +41,9 @@ final class ExactScalars {
     private static final long DOUBLE_LIMIT = 1L << 53;
 
     private static final long FLOAT_LIMIT = 1L << 24;
+
+    private static final String LOCALE_ADVICE =
+            "for a CSV file, set csv.locale and csv.locale.columns (in Java: withLocale)";
 
     private static final Map<Class<?>, Function<BigDecimal, Object>> INTEGERS = Map.of(
             Byte.class, BigDecimal::byteValueExact,
@@ -69,6 +74,23 @@ final class ExactScalars {
     static JsonMappingException refusal(DeserializationContext context, Class<?> type, String text, String reason) {
         String shown = text.length() > MAX_SHOWN_CHARACTERS ? text.substring(0, MAX_SHOWN_CHARACTERS) + "…" : text;
         return MismatchedInputException.from(context.getParser(), type, "\"" + shown + "\" " + reason);
+    }
+
+    /** Returns the end of a message that names the setting for a text among numbers, or an empty string for other failures. */
+    static String advice(JsonProcessingException failure) {
+        if (failure instanceof InvalidFormatException invalid
+                && invalid.getValue() instanceof String text
+                && invalid.getTargetType() != null
+                && Number.class.isAssignableFrom(
+                        MethodType.methodType(invalid.getTargetType()).wrap().returnType())) {
+            if (text.chars().noneMatch(Character::isDigit)) {
+                return "; if it means null in a CSV file, add it to csv.nullstr (in Java: withNullTexts)";
+            }
+            return text.chars().noneMatch(Character::isLetter) && !text.matches("[+-]?\\d+")
+                    ? "; " + LOCALE_ADVICE
+                    : "";
+        }
+        return "";
     }
 
     private static boolean isTextOrNumber(JsonParser in) {
@@ -108,6 +130,9 @@ final class ExactScalars {
     private static final class Integers extends DelegatingDeserializer {
         private static final BigDecimal LIMIT = BigDecimal.valueOf(DOUBLE_LIMIT);
 
+        /** Matches 12.000, which is 12 in English and 12,000 in German. */
+        private static final Pattern GROUPED = Pattern.compile("[+-]?[1-9]\\d{0,2}\\.\\d{3}");
+
         private final Function<BigDecimal, Object> convert;
 
         /** Jackson reads 200 as the byte -56. */
@@ -129,6 +154,15 @@ final class ExactScalars {
             BigDecimal number = needsCheck(in, context) ? parse(in.getText().trim()) : null;
             if (number == null) {
                 return _delegatee.deserialize(in, context);
+            }
+            if (in.hasToken(JsonToken.VALUE_STRING)
+                    && GROUPED.matcher(in.getText().trim()).matches()) {
+                throw refusal(
+                        context,
+                        handledType(),
+                        in.getText(),
+                        "may have a decimal point or a separator of thousands; " + LOCALE_ADVICE
+                                + ", or declare a BigDecimal if it is a decimal point");
             }
             if (number.abs().compareTo(LIMIT) >= 0) {
                 throw refusal(

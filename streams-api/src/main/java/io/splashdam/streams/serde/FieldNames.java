@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Finds the fields of a class that a name fits apart from case and separators: {@code unit_price}, {@code Unit Price} and
  * {@code UNIT_PRICE} fit {@code unitPrice}. Thread-safe.
  */
-final class FieldNames {
+public final class FieldNames {
     /** Keeps the separators that have a meaning: {@code _id} is not {@code id}, and {@code q1_1} is not {@code q11}. */
     private static final Pattern SEPARATOR = Pattern.compile("(?<=\\D)[-_ ]|(?<=\\d)[-_ ](?!\\d)");
 
@@ -58,7 +58,8 @@ final class FieldNames {
                 .orElse(field);
     }
 
-    private static String simplify(String name) {
+    /** Returns the text that all spellings of a name have in common. A source can use it to find a column as a reader does. */
+    public static String simplify(String name) {
         return SEPARATOR.matcher(name.strip()).replaceAll("").toLowerCase(Locale.ROOT);
     }
 }

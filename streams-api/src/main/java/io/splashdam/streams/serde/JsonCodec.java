@@ -215,7 +215,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
                 // Jackson's exception is left out, because it recommends a setting that would read the value as 0.
                 throw unreadable(path + noValue(mismatch.getTargetType()), null);
             }
-            throw unreadable(path + e.getOriginalMessage() + Kotlin.advice(type), e);
+            throw unreadable(path + e.getOriginalMessage() + ExactScalars.advice(e) + Kotlin.advice(type), e);
         } catch (IOException e) {
             throw unreadable(e.getMessage(), e);
         }

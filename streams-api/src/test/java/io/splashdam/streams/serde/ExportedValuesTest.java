@@ -43,6 +43,24 @@ class ExportedValuesTest {
         assertThat(read(OffsetTime.class, "'12:00:00+02'")).hasToString("12:00+02:00");
     }
 
+    @Test
+    void aPointBeforeThreeDigitsIsNotGuessedForAnInteger() {
+        refused(Long.class, "'12.000'", "12.000", "csv.locale");
+        refused(Integer.class, "'-1.500'", "csv.locale");
+        assertThat(read(Long.class, "12.000")).isEqualTo(12);
+        assertThat(read(Long.class, "'1200.000'")).isEqualTo(1200);
+    }
+
+    @Test
+    void aTextAmongNumbersNamesTheSettingThatHelps() {
+        for (Class<?> type : List.of(Long.class, Double.class, BigDecimal.class)) {
+            refused(type, "'NA'", "csv.nullstr");
+            refused(type, "'-'", "csv.nullstr");
+            refused(type, "'NULL'", "csv.nullstr");
+            refused(type, "'1.234,5'", "csv.locale");
+        }
+    }
+
     enum Unit {
         PIECE,
         MB,
