@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.util.Arrays;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
+import net.jpountz.lz4.LZ4Factory;
 import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Encoding;
@@ -188,7 +189,9 @@ record Pages(FileChannel file, BlockMetaData group) implements PageReadStore {
             }
             if (plain == null) {
                 throw new Damaged(
-                        "is compressed with " + chunk.getCodec() + "; write it with snappy, zstd or gzip", false, null);
+                        "is compressed with " + chunk.getCodec() + "; write it with snappy, zstd, lz4 or gzip",
+                        false,
+                        null);
             }
             return BytesInput.from(plain);
         }
@@ -199,6 +202,8 @@ record Pages(FileChannel file, BlockMetaData group) implements PageReadStore {
                 case UNCOMPRESSED -> bytes;
                 case SNAPPY -> Snappy.uncompress(bytes);
                 case ZSTD -> Zstd.decompress(bytes, length);
+                case LZ4_RAW -> LZ4Factory.safeInstance().safeDecompressor().decompress(bytes, length);
+                case LZ4 -> fromHadoopLz4(ByteBuffer.wrap(bytes), length);
                 case GZIP -> {
                     try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
                         yield in.readNBytes(length);
@@ -206,6 +211,23 @@ record Pages(FileChannel file, BlockMetaData group) implements PageReadStore {
                 }
                 default -> null;
             };
+        }
+
+        /** Spark writes Hadoop's frames: the plain length of each frame, and then its blocks, each after its stored length. */
+        private static byte[] fromHadoopLz4(ByteBuffer frames, int length) {
+            byte[] plain = new byte[length];
+            int at = 0;
+            while (at < length) {
+                int frameEnd = at + frames.getInt();
+                while (at < frameEnd) {
+                    int stored = frames.getInt();
+                    at += LZ4Factory.safeInstance()
+                            .safeDecompressor()
+                            .decompress(frames.array(), frames.position(), stored, plain, at);
+                    frames.position(frames.position() + stored);
+                }
+            }
+            return plain;
         }
 
         private Damaged damaged(String problem, @Nullable IOException cause) {

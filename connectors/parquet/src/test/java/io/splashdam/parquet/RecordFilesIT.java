@@ -120,7 +120,7 @@ class RecordFilesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"snappy", "zstd, PARQUET_VERSION V2", "gzip", "uncompressed"})
+    @ValueSource(strings = {"snappy", "zstd, PARQUET_VERSION V2", "gzip", "lz4", "uncompressed"})
     void theTypesOfAnotherWriterBecomeJson(String compression) throws Exception {
         Path file = Files.createDirectory(temp.resolve("in")).resolve("a.parquet");
         DuckDb.execute("""
