@@ -1,6 +1,6 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.PathFields;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.connector.RetriableFailure;
@@ -46,10 +46,11 @@ interface DataFileReader extends AutoCloseable {
         if (files.format() instanceof WholeFiles) {
             return new WholeFileReader(files, file, from, readsLastLine, marks);
         }
+        var fields = new PathFields(files.fieldsOf(file.name()), files.format());
         try {
-            return files.format() instanceof RecordFormat format
-                    ? TextFileReader.open(files, format, file, from, readsLastLine, marks, growing)
-                    : ParquetFileReader.open(files, (ParquetRows) files.format(), file, from, marks);
+            return files.format() instanceof RecordFormat
+                    ? TextFileReader.open(files, fields, file, from, readsLastLine, marks, growing)
+                    : ParquetFileReader.open(files, fields, file, from, marks);
         } catch (RetriableFailure e) {
             return null;
         }

@@ -1,7 +1,10 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.FileFormat;
+import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.PathFields;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.connector.InputReview;
@@ -11,6 +14,9 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,12 +33,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The files of a {@linkplain #mirror(String) mirror} are the whole truth, so the results follow each edit and each deletion.
  * The files of a {@linkplain #feed(String) feed} deliver records and may forget them, so the results keep all that was delivered.
- * Use {@link LogFiles} for a log that rotates. Hidden files and those with the usual names of unfinished uploads, such as
+ * Use {@link LogFiles} for a log that rotates. Names that begin with a dot or an underscore, and those of unfinished uploads, such as
  * {@code *.tmp} and {@code *.part}, are ignored.
  *
  * <p>Immutable: the fields of a copy are set before it is returned.
  */
 public final class DataFiles implements RereadableSourceConnector {
+    /** A service waits this many times {@code settle.ms} for a writer that seems to have paused. */
+    private static final int PATIENCE_FACTOR = 10;
+
+    /** Even with {@code settle.ms=0}, a line that is being written must not count as complete. */
+    private static final long MIN_LAST_LINE_WAIT_MS = 1000;
+
     private final Path path;
     private final @Nullable String glob;
     private final boolean isMirror;
@@ -41,6 +53,8 @@ public final class DataFiles implements RereadableSourceConnector {
     private @Nullable Charset charset;
     private int maxRecordBytes = RecordSettings.DEFAULT_MAX_RECORD_BYTES;
     private long settleMs = 1000;
+    private boolean hasHivePartitioning = true;
+    private @Nullable String fileNameField;
     private InstantSource clock = InstantSource.system();
 
     /** Is set in the copy that a source or a review gets. */
@@ -126,6 +140,16 @@ public final class DataFiles implements RereadableSourceConnector {
         return with(copy -> copy.charset = encoding);
     }
 
+    /** Returns a copy in which a folder such as {@code region=north} gives a field to rows of CSV, JSON and Parquet, or not. It does by default. */
+    public DataFiles withHivePartitioning(boolean isEnabled) {
+        return with(copy -> copy.hasHivePartitioning = isEnabled);
+    }
+
+    /** Returns a copy that gives rows of CSV, JSON and Parquet a field with the name of their file, without its folders. Null adds no field. */
+    public DataFiles withFileNameField(@Nullable String field) {
+        return with(copy -> copy.fileNameField = field);
+    }
+
     /** Returns a copy that rejects records of more than this many bytes. */
     public DataFiles withMaxRecordBytes(int bytes) {
         RecordSettings.checkMaxRecordBytes(bytes);
@@ -152,6 +176,8 @@ public final class DataFiles implements RereadableSourceConnector {
         copy.charset = charset;
         copy.maxRecordBytes = maxRecordBytes;
         copy.settleMs = settleMs;
+        copy.hasHivePartitioning = hasHivePartitioning;
+        copy.fileNameField = fileNameField;
         copy.clock = clock;
         change.accept(copy);
         return copy;
@@ -190,7 +216,9 @@ public final class DataFiles implements RereadableSourceConnector {
 
     @Override
     public String fingerprint() {
-        return "files " + pattern() + ", " + RecordSettings.describe(format, charset);
+        return "files " + pattern() + ", " + RecordSettings.describe(format, charset)
+                + (hasHivePartitioning ? "" : ", hive.partitioning=false")
+                + (fileNameField == null ? "" : ", filename.field=" + fileNameField);
     }
 
     @Override
@@ -236,6 +264,56 @@ public final class DataFiles implements RereadableSourceConnector {
     /** Returns how long a file has to {@linkplain #withSettleMs settle}. */
     public long settleMs() {
         return settleMs;
+    }
+
+    /** Returns true if {@linkplain #withHivePartitioning folders give fields}. */
+    public boolean hasHivePartitioning() {
+        return hasHivePartitioning;
+    }
+
+    /** Returns the {@linkplain #withFileNameField field with the name of the file}, or null. */
+    public @Nullable String fileNameField() {
+        return fileNameField;
+    }
+
+    /** Returns the fields that the path of a file gives to its records. */
+    Map<String, String> fieldsOf(String name) {
+        Map<String, String> fields = new LinkedHashMap<>(folderFieldsOf(name));
+        if (fileNameField != null && hasFields()) {
+            fields.put(fileNameField, String.valueOf(Path.of(name).getFileName()));
+        }
+        return fields;
+    }
+
+    private Map<String, String> folderFieldsOf(String name) {
+        Path parent = Path.of(name).getParent();
+        List<String> folders = new ArrayList<>();
+        if (parent != null && hasHivePartitioning && hasFields()) {
+            parent.forEach(each -> folders.add(each.toString()));
+        }
+        return PathFields.inFolders(folders);
+    }
+
+    private boolean hasFields() {
+        return format instanceof CsvLines || format instanceof JsonLines || format instanceof ParquetRows;
+    }
+
+    /** Returns false if a file has other records than one with the same content had under an earlier name. */
+    boolean mayBeRenamed(String earlierName, DataFile file) {
+        // A feed has delivered the records of a renamed file, whatever name they carry.
+        return isMirror
+                ? fieldsOf(earlierName).equals(fieldsOf(file.name()))
+                : isInFolder(file.path()) || folderFieldsOf(earlierName).equals(folderFieldsOf(file.name()));
+    }
+
+    /** Returns how long a service waits for a writer that seems to have paused. */
+    long patienceMs() {
+        return PATIENCE_FACTOR * settleMs;
+    }
+
+    /** Returns true if a last line without a line end is a record of a file of events. */
+    boolean readsLastLine(DataFile file) {
+        return isOnce() || readsSettledFiles() || file.quietMs() >= Math.max(patienceMs(), MIN_LAST_LINE_WAIT_MS);
     }
 
     /** Returns null to select the file, or the files directly in the directory. */

@@ -45,8 +45,8 @@ final class EventFileSource implements Source {
     private final WriteEvents writes;
     private final Deque<DataFile> pending = new ArrayDeque<>();
 
-    /** The files whose rest cannot be read until they change. */
-    private final Map<String, FileStamp> unfinished = new HashMap<>();
+    /** The files whose rest could not be read, as they were listed then. */
+    private final Map<String, DataFile> unfinished = new HashMap<>();
 
     private final Map<String, Long> editedSinceMs = new HashMap<>();
     private final Set<String> warnings = new HashSet<>();
@@ -211,6 +211,9 @@ final class EventFileSource implements Source {
                 selectOverwritten(file);
             } else if (position != null) {
                 selectRest(file, position);
+                if (awaited.contains(file.name()) && isWaiting(file) && !files.readsLastLine(file)) {
+                    unsettled.add(file.name());
+                }
             } else if (admitsNewFiles && isReady(file)) {
                 offsets.put(file.name(), FilePosition.unread(file));
                 pending.add(file);
@@ -252,20 +255,28 @@ final class EventFileSource implements Source {
         if (position.state() == State.FINISHED || mayBeContinued) {
             return;
         }
-        if (!file.stamp().equals(unfinished.get(file.name()))) {
+        if (!isWaiting(file)) {
             if (moved.contains(file.name())) {
                 log.warn(
                         "{} has grown after it was moved, so its rest is read now. Raise settle.ms, or write the file elsewhere and rename it",
                         file.name());
             }
             pending.add(file);
-            isLoading |= !position.hasRecords()
+            isLoading |= awaited.contains(file.name())
+                    || !position.hasRecords()
                     || position.length() == 0
                     || file.size() - position.length() >= MIN_LOAD_BYTES;
-        } else if (file.quietMs() >= watch.patienceMs()) {
-            warnOnce(file.name()
-                    + " has no final line end, or is incomplete. A service reads its rest when it is complete");
+        } else if (file.quietMs() >= watch.patienceMs() && files.readsLastLine(file)) {
+            warnOnce(file.name() + " is incomplete. A service reads its rest when it is complete");
         }
+    }
+
+    /** Returns true if another attempt to read the rest of a file would end as the last one did. */
+    private boolean isWaiting(DataFile file) {
+        DataFile tried = unfinished.get(file.name());
+        return tried != null
+                && tried.stamp().equals(file.stamp())
+                && files.readsLastLine(tried) == files.readsLastLine(file);
     }
 
     private boolean isToBeMoved(DataFile file) {
@@ -308,7 +319,11 @@ final class EventFileSource implements Source {
             finished.add(file.name());
         }
         if (result == Result.UNFINISHED) {
-            unfinished.put(file.name(), file.stamp());
+            unfinished.put(file.name(), file);
+            if (isLoading && !files.readsLastLine(file) && file.ageMs() < watch.patienceMs()) {
+                // The last line belongs to the load. It would be late if windows closed before it.
+                awaited.add(file.name());
+            }
         }
     }
 
@@ -356,8 +371,7 @@ final class EventFileSource implements Source {
         if (reader == null) {
             String writer = offsets.writer().id();
             Supplier<String> marks = () -> writer + Long.toString(reading.nextId(), Span.RADIX);
-            reader = DataFileReader.open(
-                    files, file, before, files.isOnce() || files.readsSettledFiles(), marks, growing);
+            reader = DataFileReader.open(files, file, before, files.readsLastLine(file), marks, growing);
         }
         if (reader == null) {
             return Result.CHANGED;

@@ -76,8 +76,7 @@ final class Export {
     /** Passes the records from a position on to a receiver, ignores bad lines, and returns the position at the end. */
     static FilePosition read(DataFiles files, DataFile file, FilePosition from, Consumer<SourceRecord> receiver)
             throws IOException {
-        try (DataFileReader reader =
-                DataFileReader.open(files, file, from, files.isOnce() || files.readsSettledFiles(), () -> "")) {
+        try (DataFileReader reader = DataFileReader.open(files, file, from, files.readsLastLine(file), () -> "")) {
             Result result = Result.MORE;
             while (reader != null && result == Result.MORE) {
                 result = reader.read(new DryReading(receiver), BYTES_PER_READ);

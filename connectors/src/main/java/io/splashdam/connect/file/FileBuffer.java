@@ -167,7 +167,7 @@ final class FileBuffer {
     }
 
     private boolean isChanged(long end) throws IOException {
-        if (!file.isGzip() && !isChanged) {
+        if (!file.isCompressed() && !isChanged) {
             int length = Math.min(filled, Fingerprint.PIECE_BYTES);
             byte[] now = file.before(end, length);
             isChanged = !Arrays.equals(now, 0, now.length, bytes, filled - length, filled);

@@ -100,14 +100,14 @@ final class FileComparison {
             return isSame ? position.in(file, wasFinished) : null;
         }
         try (TextFile text = TextFile.open(file.path())) {
-            ContentChecksum checksum = TextFileReader.verify(text, position.content(), files.charset());
+            ContentChecksum checksum = TextFileReader.verify(text, position.content(), files);
             if (checksum == null) {
                 return null;
             }
             growing.remember(file, text, checksum);
-            // A damaged gzip file has no proper end, but must not be rejected a second time.
+            // A damaged compressed file has no proper end, but must not be rejected a second time.
             boolean isRejected =
-                    text.isGzip() && wasFinished && position.stamp().equals(file.stamp());
+                    text.isCompressed() && wasFinished && position.stamp().equals(file.stamp());
             return position.in(file, isRejected || text.endsAt(position.length()));
         }
     }
@@ -115,7 +115,11 @@ final class FileComparison {
     /** Returns the name of the longest unassigned position with whose content a file begins. Reads the file at most once. */
     private @Nullable String earlierName(DataFile file) throws IOException {
         Map<Content, String> names = new HashMap<>();
-        unassigned.forEach((name, position) -> names.putIfAbsent(position.content(), name));
+        unassigned.forEach((name, position) -> {
+            if (files.mayBeRenamed(name, file)) {
+                names.putIfAbsent(position.content(), name);
+            }
+        });
         names.remove(Content.EMPTY);
         if (names.isEmpty()) {
             return null;
@@ -129,7 +133,7 @@ final class FileComparison {
         try (TextFile text = TextFile.open(file.path())) {
             for (long length :
                     names.keySet().stream().mapToLong(Content::length).sorted().toArray()) {
-                if ((!text.isGzip() && length > file.size()) || !checksum.advanceTo(text, length)) {
+                if ((!text.isCompressed() && length > file.size()) || !checksum.advanceTo(text, length)) {
                     break;
                 }
                 found = names.getOrDefault(Content.of(checksum), found);

@@ -38,11 +38,13 @@ final class FileSelection {
     private final DataFiles files;
     private final PathMatcher matcher;
     private final int maxDepth;
+    private final boolean selectsUnderscores;
 
     FileSelection(DataFiles files) {
         String glob = Objects.requireNonNullElse(files.glob(), "*");
         this.files = files;
         this.matcher = matcher(glob);
+        this.selectsUnderscores = glob.startsWith("_") || glob.contains("/_");
         this.maxDepth = glob.contains("**") ? ANY_DEPTH : glob.split("/", -1).length;
     }
 
@@ -107,7 +109,7 @@ final class FileSelection {
                 found.jobFolders().add(path);
                 continue;
             }
-            if (UNFINISHED.matcher(name).matches() || files.isInFolder(path)) {
+            if (UNFINISHED.matcher(name).matches() || isMetadata(name) || files.isInFolder(path)) {
                 continue;
             }
             if (matcher.matches(relative.resolve(name))) {
@@ -117,6 +119,11 @@ final class FileSelection {
                 collect(path, relative.resolve(name), depth + 1, found);
             }
         }
+    }
+
+    /** Spark and pyarrow ignore names such as {@code _SUCCESS} and {@code _delta_log}. A partition such as {@code _day=1} has data. */
+    private boolean isMetadata(String name) {
+        return name.startsWith("_") && !name.contains("=") && !selectsUnderscores;
     }
 
     /** A search of any depth does not follow links to directories, because they can form a cycle. */

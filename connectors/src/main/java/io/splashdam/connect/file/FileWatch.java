@@ -14,9 +14,6 @@ import java.util.TreeMap;
  * compares the time of a file with the clock, because file servers have their own clocks. Owned by one thread.
  */
 final class FileWatch {
-    /** A service waits this many times {@code settle.ms} for a writer that seems to have paused. */
-    private static final int PATIENCE_FACTOR = 10;
-
     /** With these pauses, a service spends only a small part of its time on checking many or large files. */
     private static final int FILES_PER_PAUSE_MS = 10;
 
@@ -101,6 +98,6 @@ final class FileWatch {
 
     /** Returns how long a service waits for a writer that seems to have paused. */
     long patienceMs() {
-        return PATIENCE_FACTOR * files.settleMs();
+        return files.patienceMs();
     }
 }

@@ -35,7 +35,7 @@ record Fingerprint(TreeMap<Long, Long> pieces) {
 
     /** Computes a sample for which a gzip file is decompressed until at least {@code minBytes} are covered. */
     static Fingerprint sample(TextFile file, long minBytes) throws IOException {
-        if (!file.isGzip()) {
+        if (!file.isCompressed()) {
             return of(file, file.storedBytes());
         }
         FileBuffer buffer = new FileBuffer(file, 0, EMPTY);

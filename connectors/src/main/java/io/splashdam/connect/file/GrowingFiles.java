@@ -40,7 +40,7 @@ final class GrowingFiles {
     /** Keeps the checksum of what has been read or checked of a file. */
     void remember(DataFile file, TextFile text, ContentChecksum checksum) throws IOException {
         long length = checksum.length();
-        boolean isLarge = !files.isOnce() && !text.isGzip() && length >= MIN_FILE_BYTES;
+        boolean isLarge = !files.isOnce() && !text.isCompressed() && length >= MIN_FILE_BYTES;
         // More text after an unfinished line would be an edit.
         if (isLarge && TextFileReader.followsLineEnd(text, length, files.charset())) {
             ends.put(file.name(), new End(checksum, text.before(length, COMPARED_BYTES)));
@@ -54,7 +54,7 @@ final class GrowingFiles {
     ContentChecksum checksumOf(DataFile file, TextFile text, Content content) throws IOException {
         End end = ends.get(file.name());
         boolean isSame = end != null
-                && !text.isGzip()
+                && !text.isCompressed()
                 && Content.of(end.checksum()).equals(content)
                 && Arrays.equals(end.lastBytes(), text.before(content.length(), COMPARED_BYTES));
         return end != null && isSame ? end.checksum() : null;

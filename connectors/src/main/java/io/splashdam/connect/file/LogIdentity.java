@@ -231,7 +231,7 @@ final class LogIdentity {
                         && content.isIncomplete()
                         && file.written().compareTo(other.written()) >= 0;
                 try (TextFile original = other.open()) {
-                    if (!original.isGzip()
+                    if (!original.isCompressed()
                             && (isJustBegun || sample.isBeginningOf(original))
                             && !isLonger(file, content, other)) {
                         return other;
@@ -246,7 +246,7 @@ final class LogIdentity {
 
     /** The sample of a gzip file also fits an earlier, shorter version in a directory that was put aside. */
     private static boolean isLonger(LogFile file, TextFile content, LogFile other) throws IOException {
-        return content.isGzip()
+        return content.isCompressed()
                 && !Objects.equals(file.path().getParent(), other.path().getParent())
                 && !content.endsAt(other.size())
                 && !content.isIncomplete();
@@ -259,7 +259,7 @@ final class LogIdentity {
                     || listing.rotated().stream()
                             .allMatch(other -> other.written().compareTo(file.written()) <= 0);
         }
-        if (content.isGzip()) {
+        if (content.isCompressed()) {
             return sample.isDistinctive() || content.isIncomplete() || sample.length() == original.size();
         }
         // A move to another file system is a copy. Of two equal files, the one that has a position is the original.

@@ -159,7 +159,7 @@ final class LogScan {
             if (isCopy(file, content, sample)) {
                 return true;
             }
-            if (!timers.isSettled(file) && (content.isGzip() || mayBecomeCopy(file, sample))) {
+            if (!timers.isSettled(file) && (content.isCompressed() || mayBecomeCopy(file, sample))) {
                 // The beginning of a file that is being compressed or copied may be too short to recognize it.
                 return isFinished(file, content, sample);
             }
@@ -168,7 +168,7 @@ final class LogScan {
                 return true;
             }
             // As long as no later file has content, the program may not have noticed the rotation.
-            boolean isComplete = content.isGzip() || isOnce || (hasSuccessor && timers.isSettled(file));
+            boolean isComplete = content.isCompressed() || isOnce || (hasSuccessor && timers.isSettled(file));
             select(key, file, isComplete);
             return isComplete || (hasSuccessor && timers.hasWaited(file));
         } catch (TextFile.Unreadable e) {

@@ -1,7 +1,7 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.connect.format.JsonLines;
-import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.PathFields;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.connect.format.RowInput;
@@ -23,6 +23,7 @@ final class ParquetFile implements AutoCloseable {
     private final Path path;
     private final FileChannel channel;
     private final Fingerprint fingerprint;
+    private final PathFields fields;
     private final JsonLines keys;
     private final int maxRecordBytes;
     private @Nullable RowInput input;
@@ -32,9 +33,10 @@ final class ParquetFile implements AutoCloseable {
     private boolean hasPassedRow;
 
     /** Opens a file, to continue at a row that is counted from 1. */
-    ParquetFile(Path path, ParquetRows format, int maxRecordBytes, long row) throws IOException {
+    ParquetFile(Path path, PathFields fields, int maxRecordBytes, long row) throws IOException {
         this.path = path;
-        this.keys = new JsonLines(format.key());
+        this.fields = fields;
+        this.keys = new JsonLines(fields.format().key());
         this.maxRecordBytes = maxRecordBytes;
         this.row = row;
         try (TextFile stored = TextFile.openRaw(path)) {
@@ -98,7 +100,7 @@ final class ParquetFile implements AutoCloseable {
             if (json.length > maxRecordBytes) {
                 throw new BadFormat("has " + json.length + " bytes, more than max.record.bytes=" + maxRecordBytes);
             }
-            Parsed parsed = Objects.requireNonNull(keys.parse(json, List.of()));
+            Parsed parsed = fields.addTo(Objects.requireNonNull(keys.parse(json, List.of())));
             Header origin = LineHeader.ofRow(
                     LineHeader.marked(marks.get(), String.valueOf(path.getFileName())), row, !hasPassedRow);
             hasPassedRow = true;

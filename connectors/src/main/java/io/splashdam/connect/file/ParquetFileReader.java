@@ -1,7 +1,7 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.connect.file.FilePosition.Content;
-import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.format.PathFields;
 import io.splashdam.connect.format.RowInput.Damaged;
 import io.splashdam.pipeline.connector.SourceOutput;
 import java.io.IOException;
@@ -26,13 +26,13 @@ final class ParquetFileReader implements DataFileReader {
     }
 
     static @Nullable ParquetFileReader open(
-            DataFiles files, ParquetRows format, DataFile file, FilePosition from, Supplier<String> marks)
+            DataFiles files, PathFields fields, DataFile file, FilePosition from, Supplier<String> marks)
             throws IOException {
         Content content = Content.stored(file, file.size());
         if (from.length() > 0 && !content.equals(from.content())) {
             return null;
         }
-        var rows = new ParquetFile(file.path(), format, files.maxRecordBytes(), from.line());
+        var rows = new ParquetFile(file.path(), fields, files.maxRecordBytes(), from.line());
         rows.markWith(marks);
         return new ParquetFileReader(files, file, from, content, rows);
     }
@@ -43,7 +43,7 @@ final class ParquetFileReader implements DataFileReader {
             return Result.CHANGED;
         }
         if (file.size() == 0) {
-            // Spark writes an empty file _SUCCESS beside its data.
+            // Some writers leave an empty file for a part without rows.
             isFinished = true;
             return Result.END;
         }

@@ -1,5 +1,8 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.connect.format.JsonElements;
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.PathFields;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.format.RecordFormat.Parsed;
@@ -39,6 +42,7 @@ final class RecordReader implements AutoCloseable {
     private RecordFormat format;
     private @Nullable TextEncoding encoding;
     private @Nullable Supplier<String> marks;
+    private PathFields pathFields = PathFields.NONE;
     private boolean hasColumns;
     private List<String> columns = List.of();
     private boolean mayHaveHole;
@@ -70,7 +74,7 @@ final class RecordReader implements AutoCloseable {
         this.position = position;
         this.line = line;
         this.fingerprint = known;
-        this.hasColumns = !format.hasHeader();
+        this.hasColumns = !format.hasColumns();
         this.mayHaveHole = buffer.isInHole();
     }
 
@@ -102,6 +106,11 @@ final class RecordReader implements AutoCloseable {
     /** Lets each record have a {@link LineHeader} with a mark. */
     void markWith(Supplier<String> next) {
         marks = next;
+    }
+
+    /** Lets each record have the fields that the path of the file gives. */
+    void add(PathFields fields) {
+        pathFields = fields;
     }
 
     /** Returns the checksum of the bytes before {@link #position}, as they were when they were read. */
@@ -254,12 +263,13 @@ final class RecordReader implements AutoCloseable {
             return true;
         }
         int max = settings.maxRecordBytes();
-        byte[] start = new byte[file.isGzip() ? max : (int) Math.min(max, file.storedBytes())];
+        byte[] start = new byte[file.isCompressed() ? max : (int) Math.min(max, file.storedBytes())];
         int length = file.read(ByteBuffer.wrap(start), 0);
         int from = text.markBytes();
         int lines = 0;
-        while (columns.isEmpty()) {
-            int end = text.end(format, start, from, length);
+        columns = givenColumns();
+        for (int titles = format.skippedLines(); titles > 0 || columns.isEmpty(); titles--) {
+            int end = text.end(titles > 0 ? LINES : format, start, from, length);
             if (end < 0 && length == max) {
                 throw new BadHeader(
                         file.path() + " line " + (lines + 1) + ": there is no header within max.record.bytes=" + max);
@@ -272,7 +282,9 @@ final class RecordReader implements AutoCloseable {
                 return false;
             }
             int to = end < 0 ? length : end;
-            columns = columns(text, Arrays.copyOfRange(start, from, text.contentEnd(start, from, to)), lines + 1);
+            if (titles <= 0) {
+                columns = columns(text, Arrays.copyOfRange(start, from, text.contentEnd(start, from, to)), lines + 1);
+            }
             lines += text.lines(start, from, to);
             from = to;
         }
@@ -314,13 +326,21 @@ final class RecordReader implements AutoCloseable {
         }
     }
 
+    private List<String> givenColumns() throws BadHeader {
+        try {
+            return format.givenColumns();
+        } catch (BadFormat e) {
+            throw new BadHeader("csv.names: " + e.getMessage());
+        }
+    }
+
     private List<String> columns(TextEncoding text, byte[] header, int headerLine) throws IOException {
         try {
             return format.columns(text.toUtf8(header));
         } catch (BadFormat e) {
             throw new BadHeader(file.path() + " line " + headerLine + ", the header: " + e.getMessage()
-                    + "; check charset and csv.separator"
-                    + Remedy.inJava("withCharset, and the separator of CsvLines"));
+                    + "; check charset and csv.separator, or set csv.skip for title lines"
+                    + Remedy.inJava("withCharset, the separator of CsvLines, withSkippedLines"));
         }
     }
 
@@ -345,7 +365,7 @@ final class RecordReader implements AutoCloseable {
             try {
                 Parsed parsed = format.parse(text.toUtf8(record), columns);
                 if (parsed != null) {
-                    output.offer(sourcePartition, recordOf(parsed), this::place);
+                    output.offer(sourcePartition, recordOf(pathFields.addTo(parsed)), this::place);
                 }
             } catch (BadFormat e) {
                 int lineEnd = e.isUnterminated() ? text.end(LINES, bytes, at, end) : -1;
@@ -356,8 +376,19 @@ final class RecordReader implements AutoCloseable {
                 output.reject(sourcePartition, place(), record, String.valueOf(e.getMessage()));
             }
         }
-        // The last line counts also if it has no line end yet.
-        take(end, format.hasHeader() ? text.lines(bytes, at, text.contentEnd(bytes, at, end)) + 1 : 1);
+
+        take(end, linesUntil(text, end));
+    }
+
+    /** Counts the lines of the next record. The last line of the file counts also if it has no line end yet. */
+    private int linesUntil(TextEncoding text, int end) {
+        byte[] bytes = buffer.bytes();
+        int at = buffer.at();
+        if (!format.hasColumns() && !(format instanceof JsonLines && !JsonElements.isPlainLine(bytes, at, end))) {
+            return 1;
+        }
+        int contentEnd = text.contentEnd(bytes, at, end);
+        return text.lines(bytes, at, contentEnd) + (contentEnd < end || end == buffer.filled() ? 1 : 0);
     }
 
     /** Plain text has no columns that could fail to fit, so it only pays for the header if it needs a mark. */
@@ -365,7 +396,7 @@ final class RecordReader implements AutoCloseable {
         if (format instanceof TextLines && marks == null) {
             return SourceRecord.of(parsed.key(), parsed.value());
         }
-        boolean isFirstRow = format.hasHeader() && !hasPassedRow;
+        boolean isFirstRow = format.hasColumns() && !hasPassedRow;
         hasPassedRow = true;
         String name = marks == null ? fileName : LineHeader.marked(marks.get(), fileName);
         Header header = isFirstRow ? LineHeader.ofFirstRow(name, line) : LineHeader.of(name, line);

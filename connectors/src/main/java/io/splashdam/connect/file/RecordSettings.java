@@ -8,6 +8,7 @@ import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.format.WholeFiles;
 import java.nio.charset.Charset;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ record RecordSettings(RecordFormat format, @Nullable Charset charset, int maxRec
 
     private static String describe(FileFormat format) {
         if (format instanceof CsvLines csv) {
-            return "csv, csv.separator='" + csv.separator() + "'" + describeKey(csv.key());
+            return "csv, csv.separator='" + csv.separator() + "'" + describeKey(csv.key()) + describeDialect(csv);
         }
         if (format instanceof JsonLines json) {
             return "json" + describeKey(json.key());
@@ -40,6 +41,17 @@ record RecordSettings(RecordFormat format, @Nullable Charset charset, int maxRec
         }
         // The text of a user's format may contain an identity hash code.
         return format instanceof WholeFiles ? "whole" : format.getClass().getName();
+    }
+
+    private static String describeDialect(CsvLines csv) {
+        Locale locale = csv.locale();
+        return (csv.skippedLines() == 0 ? "" : ", csv.skip=" + csv.skippedLines())
+                + (csv.names().isEmpty() ? "" : ", csv.names=" + csv.names())
+                + (csv.nullTexts().isEmpty() ? "" : ", csv.nullstr=" + csv.nullTexts())
+                + (csv.hasNullPadding() ? ", csv.null.padding=true" : "")
+                + (locale == null
+                        ? ""
+                        : ", csv.locale=" + locale.toLanguageTag() + ", csv.locale.columns=" + csv.localeColumns());
     }
 
     private static String describeKey(@Nullable String key) {

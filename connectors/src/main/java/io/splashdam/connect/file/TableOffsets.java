@@ -95,10 +95,11 @@ final class TableOffsets {
         return contents(present).equals(contents(positions));
     }
 
-    private static List<Content> contents(SortedMap<String, FilePosition> all) {
-        return all.values().stream()
-                .map(FilePosition::content)
-                .filter(content -> content.length() > 0)
+    /** Includes the fields of the paths, because a file has other rows when it is moved to another partition. */
+    private List<Map.Entry<Content, Map<String, String>>> contents(SortedMap<String, FilePosition> all) {
+        return all.entrySet().stream()
+                .filter(file -> file.getValue().length() > 0)
+                .map(file -> Map.entry(file.getValue().content(), files.fieldsOf(file.getKey())))
                 .toList();
     }
 

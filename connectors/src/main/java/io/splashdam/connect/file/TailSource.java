@@ -235,7 +235,7 @@ final class TailSource implements Source {
             try (TextFile content = file.open()) {
                 Fingerprint sample = Fingerprint.sample(content);
                 // Only a gzip file shows that it is complete. Another file may be an unfinished copy of a later one.
-                if (content.isGzip()
+                if (content.isCompressed()
                         && sample.length() < read.position()
                         && content.endsAt(sample.length())
                         && sample.isBeginningOf(open.reader.file())) {
@@ -270,8 +270,9 @@ final class TailSource implements Source {
         boolean isFollowed = current != null && current.reader.equals(reader);
         OpenFile opened = new OpenFile(pending.remove(), reader);
         if (!isFollowed) {
-            opened.loadEnd =
-                    reader.file().isGzip() ? Long.MAX_VALUE : reader.file().storedBytes();
+            opened.loadEnd = reader.file().isCompressed()
+                    ? Long.MAX_VALUE
+                    : reader.file().storedBytes();
         }
         current = opened;
         // The beginning of the active file may be a header that it has again after it was copied and truncated. The
@@ -288,7 +289,7 @@ final class TailSource implements Source {
         OpenFile open = current;
         if (open != null
                 && open.file.isSameFile(next.file())
-                && open.reader.file().isGzip() == next.content().isGzip()
+                && open.reader.file().isCompressed() == next.content().isCompressed()
                 && open.reader.fingerprint().equals(position.fingerprint())) {
             next.content().close();
             return open.reader;

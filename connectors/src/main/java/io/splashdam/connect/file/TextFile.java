@@ -1,7 +1,9 @@
 package io.splashdam.connect.file;
 
+import com.github.luben.zstd.ZstdIOException;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -12,20 +14,19 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.zip.GZIPInputStream;
+import java.util.Objects;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open file whose content is read by position. Gzip files are recognized by their first bytes, and positions are those of the
+ * An open file whose content is read by position. Compressed files are recognized by their first bytes, and positions are those of the
  * decompressed content. Owned by one thread.
  */
 final class TextFile implements AutoCloseable {
-    private static final int GZIP_BUFFER_BYTES = 64 << 10;
 
     private final Path path;
     private final FileChannel channel;
-    private final boolean isGzip;
+    private final @Nullable Compression compression;
     private @Nullable InputStream decompressed;
     private long decompressedPosition;
     private boolean isIncomplete;
@@ -41,10 +42,10 @@ final class TextFile implements AutoCloseable {
         }
     }
 
-    private TextFile(Path path, FileChannel channel, boolean isGzip) {
+    private TextFile(Path path, FileChannel channel, @Nullable Compression compression) {
         this.path = path;
         this.channel = channel;
-        this.isGzip = isGzip;
+        this.compression = compression;
     }
 
     /**
@@ -55,7 +56,7 @@ final class TextFile implements AutoCloseable {
     static TextFile open(Path path) throws IOException {
         FileChannel channel = channel(path);
         try {
-            return new TextFile(path, channel, isGzip(channel));
+            return new TextFile(path, channel, Compression.of(channel));
         } catch (IOException e) {
             channel.close();
             throw e;
@@ -64,7 +65,7 @@ final class TextFile implements AutoCloseable {
 
     /** Opens the file as it is stored, also when it is compressed. */
     static TextFile openRaw(Path path) throws IOException {
-        return new TextFile(path, channel(path), false);
+        return new TextFile(path, channel(path), null);
     }
 
     static FileChannel channel(Path path) throws IOException {
@@ -77,21 +78,12 @@ final class TextFile implements AutoCloseable {
         }
     }
 
-    private static boolean isGzip(FileChannel channel) throws IOException {
-        ByteBuffer head = ByteBuffer.allocate(3);
-        while (head.hasRemaining() && channel.read(head, head.position()) > 0) {
-            // Continue until the buffer is full or the file ends.
-        }
-        // A gzip file begins with its magic number and the only defined method, deflate (RFC 1952).
-        return !head.hasRemaining() && head.get(0) == 0x1f && head.get(1) == (byte) 0x8b && head.get(2) == 8;
-    }
-
     Path path() {
         return path;
     }
 
-    boolean isGzip() {
-        return isGzip;
+    boolean isCompressed() {
+        return compression != null;
     }
 
     /** Returns the number of bytes on the disk. */
@@ -99,7 +91,7 @@ final class TextFile implements AutoCloseable {
         return channel.size();
     }
 
-    /** Returns true if a gzip file ended before its last block. It may still be being written. */
+    /** Returns true if a compressed file ended before its last block. It may still be being written. */
     boolean isIncomplete() {
         return isIncomplete;
     }
@@ -109,7 +101,7 @@ final class TextFile implements AutoCloseable {
      * return nothing and {@link #isTruncated} returns true. Null removes the restriction.
      */
     void limitTo(@Nullable Fingerprint content) {
-        limit = isGzip ? null : content;
+        limit = isCompressed() ? null : content;
     }
 
     /** Returns true if the file has more content than {@link #limitTo} allows to be read. */
@@ -134,13 +126,13 @@ final class TextFile implements AutoCloseable {
     /**
      * Reads from {@code position} until {@code into} is full or the file ends. Returns the number of bytes.
      *
-     * @throws ZipException when a gzip file is damaged
+     * @throws ZipException when a compressed file is damaged
      */
     int read(ByteBuffer into, long position) throws IOException {
         int before = into.position();
         Fingerprint content = limit;
-        if (isGzip) {
-            readGzip(into, position);
+        if (isCompressed()) {
+            readCompressed(into, position);
         } else if (content == null) {
             readStored(into, position);
         } else {
@@ -167,7 +159,7 @@ final class TextFile implements AutoCloseable {
         into.position(into.position() + (isTruncated ? 0 : allowed.position()));
     }
 
-    private void readGzip(ByteBuffer into, long position) throws IOException {
+    private void readCompressed(ByteBuffer into, long position) throws IOException {
         try {
             InputStream in = decompressedAt(position);
             int read = 0;
@@ -182,6 +174,12 @@ final class TextFile implements AutoCloseable {
             }
         } catch (EOFException e) {
             isIncomplete = true;
+        } catch (ZstdIOException e) {
+            // The library has one error code for an incomplete and for a damaged file.
+            isIncomplete = "Truncated source".equals(e.getMessage());
+            if (!isIncomplete) {
+                throw new ZipException(e.getMessage());
+            }
         }
     }
 
@@ -190,8 +188,15 @@ final class TextFile implements AutoCloseable {
         InputStream in = decompressed;
         if (in == null || decompressedPosition > position || isIncomplete) {
             isIncomplete = false;
+            closeDecompressed();
             channel.position(0);
-            in = new GZIPInputStream(Channels.newInputStream(channel), GZIP_BUFFER_BYTES);
+            in = Objects.requireNonNull(compression)
+                    .decompress(new FilterInputStream(Channels.newInputStream(channel)) {
+                        @Override
+                        public void close() {
+                            // The next stream needs the channel.
+                        }
+                    });
             decompressed = in;
             decompressedPosition = 0;
         }
@@ -214,11 +219,16 @@ final class TextFile implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        // Closing the stream frees the native memory of its inflater.
         try (channel) {
-            if (decompressed != null) {
-                decompressed.close();
-            }
+            closeDecompressed();
+        }
+    }
+
+    /** Frees the native memory of the decompressor. */
+    private void closeDecompressed() throws IOException {
+        if (decompressed != null) {
+            decompressed.close();
+            decompressed = null;
         }
     }
 }

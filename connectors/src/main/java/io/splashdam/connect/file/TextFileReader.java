@@ -2,6 +2,8 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.file.FilePosition.Content;
 import io.splashdam.connect.file.RecordReader.BadHeader;
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.PathFields;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextEncoding;
 import io.splashdam.pipeline.connector.SourceOutput;
@@ -40,7 +42,7 @@ final class TextFileReader implements DataFileReader {
 
     static @Nullable TextFileReader open(
             DataFiles files,
-            RecordFormat format,
+            PathFields fields,
             DataFile file,
             FilePosition from,
             boolean readsLastLine,
@@ -50,15 +52,16 @@ final class TextFileReader implements DataFileReader {
         TextFile text = TextFile.open(file.path());
         try {
             ContentChecksum known = growing.checksumOf(file, text, from.content());
-            ContentChecksum checksum = known != null ? known : verify(text, from.content(), files.charset());
+            ContentChecksum checksum = known != null ? known : verify(text, from.content(), files);
             if (checksum == null) {
                 text.close();
                 return null;
             }
-            var settings = new RecordSettings(format, files.charset(), files.maxRecordBytes());
+            var settings = new RecordSettings((RecordFormat) fields.format(), files.charset(), files.maxRecordBytes());
             var reader = new RecordReader(text, settings, from.length(), from.line(), Fingerprint.EMPTY);
             reader.continueChecksum(checksum);
             reader.markWith(marks);
+            reader.add(fields);
             return new TextFileReader(files, file, from, reader, readsLastLine, growing);
         } catch (IOException e) {
             text.close();
@@ -67,18 +70,17 @@ final class TextFileReader implements DataFileReader {
     }
 
     /** Returns the checksum of some content if the file still begins with the same lines, and otherwise null. */
-    static @Nullable ContentChecksum verify(TextFile text, Content content, @Nullable Charset charset)
-            throws IOException {
-        if (!text.isGzip() && text.storedBytes() < content.length()) {
+    static @Nullable ContentChecksum verify(TextFile text, Content content, DataFiles files) throws IOException {
+        if (!text.isCompressed() && text.storedBytes() < content.length()) {
             return null;
         }
         ContentChecksum checksum = new ContentChecksum();
         if (content.length() == 0) {
             return checksum;
         }
-        TextEncoding encoding = encoding(text, charset);
+        TextEncoding encoding = encoding(text, files.charset());
         checksum.advanceTo(text, Math.max(0, content.length() - encoding.unitBytes()));
-        // The last character is read separately, because going back in a gzip file would decompress it again.
+        // The last character is read separately, because going back in a compressed file would decompress it again.
         byte[] last = characterAt(text, checksum.length(), encoding);
         checksum.update(last, 0, last.length);
         if (!Content.of(checksum).equals(content)) {
@@ -88,14 +90,15 @@ final class TextFileReader implements DataFileReader {
             return checksum;
         }
         byte[] next = characterAt(text, content.length(), encoding);
-        return next.length == 0 || isLineEnd(next, encoding) ? checksum : null;
+        boolean endsElement = files.format() instanceof JsonLines && encoding.isCharacter(next, ',');
+        return next.length == 0 || isLineEnd(next, encoding) || endsElement ? checksum : null;
     }
 
     /** Returns true if an uncompressed file ends within a line. */
     static boolean endsWithinLine(DataFile file, @Nullable Charset charset) throws IOException {
         try (TextFile text = TextFile.open(file.path())) {
             TextEncoding encoding = encoding(text, charset);
-            if (text.isGzip() || file.size() < encoding.unitBytes()) {
+            if (text.isCompressed() || file.size() < encoding.unitBytes()) {
                 return false;
             }
             return !isLineEnd(characterAt(text, file.size() - encoding.unitBytes(), encoding), encoding);
@@ -159,7 +162,7 @@ final class TextFileReader implements DataFileReader {
 
     private boolean isComplete() throws IOException {
         TextFile text = reader.file();
-        if (text.isGzip()) {
+        if (text.isCompressed()) {
             return files.isOnce() || !text.isIncomplete();
         }
         // A file that has grown since it was listed is still being written. A service also reads a copy that has

@@ -79,6 +79,10 @@ public final class AddedFields {
         return prefix;
     }
 
+    static List<String> namesOf(String object) throws IOException {
+        return fieldsOf(object).stream().map(Field::name).toList();
+    }
+
     private static List<Field> fieldsOf(String object) throws IOException {
         List<Field> fields = new ArrayList<>();
         try (JsonParser parser = JsonValues.parserOf(object)) {

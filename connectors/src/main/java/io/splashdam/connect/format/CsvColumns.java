@@ -3,10 +3,14 @@ package io.splashdam.connect.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.format.RecordFormat.Parsed;
+import io.splashdam.state.remedy.Remedy;
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +21,13 @@ final class CsvColumns extends AbstractList<String> {
     private static final byte[] NULL = "null".getBytes(UTF_8);
 
     private final List<String> names;
-    private final boolean hasKey;
     private final int keyColumn;
+    private final @Nullable Locale locale;
+    private final @Nullable LocalNumbers numbers;
+    private final BitSet numberColumns = new BitSet();
+
+    /** False if each record needs the general code of {@link CsvLines}. */
+    private final boolean isPlain;
 
     /** What precedes each value, such as {@code ,"name":}. */
     private final byte[][] prefixes;
@@ -26,10 +35,23 @@ final class CsvColumns extends AbstractList<String> {
     /** The most that an object needs besides the texts of its fields. */
     private final int overheadBytes;
 
-    CsvColumns(List<String> names, @Nullable String key) {
+    CsvColumns(List<String> names, CsvLines format) throws BadFormat {
+        String key = format.key();
         this.names = List.copyOf(names);
-        this.hasKey = key != null;
-        this.keyColumn = key == null ? -1 : names.indexOf(key);
+        this.keyColumn = key == null ? -1 : Keys.columnOf(key, names);
+        this.locale = format.locale();
+        this.numbers = locale == null ? null : new LocalNumbers(locale);
+        this.isPlain = (key == null || keyColumn >= 0)
+                && locale == null
+                && format.nullTexts().isEmpty();
+        for (String name : format.localeColumns()) {
+            int column = Keys.columnOf(name, names);
+            if (column < 0) {
+                throw new BadFormat("has no column " + name + ", which csv.locale.columns names; it has "
+                        + String.join(", ", names));
+            }
+            numberColumns.set(column);
+        }
         this.prefixes = new byte[names.size()][];
         int bytes = "}".length();
         for (int i = 0; i < prefixes.length; i++) {
@@ -51,10 +73,33 @@ final class CsvColumns extends AbstractList<String> {
         return names.size();
     }
 
+    /** Returns -1 if there is no key, or no column for it. */
+    int keyColumn() {
+        return keyColumn;
+    }
+
+    boolean hasNumbers(int column) {
+        return numberColumns.get(column);
+    }
+
+    /** Returns the JSON number for a field of a column that {@link #hasNumbers}, and any other field as it is. */
+    @Nullable
+    String convert(int column, String field) throws BadFormat {
+        if (numbers == null || !hasNumbers(column)) {
+            return field;
+        }
+        String number = numbers.toJson(field);
+        if (number == null && !field.isBlank()) {
+            throw new BadFormat(names.get(column) + " is \"" + field + "\", which is not a number of csv.locale="
+                    + locale + "; if it means null, add it to csv.nullstr" + Remedy.inJava("withNullTexts"));
+        }
+        return number;
+    }
+
     /** Returns null for any other record, including an invalid one. */
     @Nullable
     Parsed parse(byte[] record, char separator) {
-        if (hasKey && keyColumn < 0) {
+        if (!isPlain) {
             return null;
         }
         byte[] json = new byte[overheadBytes + record.length];
@@ -75,11 +120,21 @@ final class CsvColumns extends AbstractList<String> {
                 length = append(record, from, to, json, length + 1);
                 json[length++] = '"';
             }
-            key = column == keyColumn ? Arrays.copyOfRange(record, from, to) : key;
+            key = column == keyColumn ? keyOf(record, from, to) : key;
             from = to + 1;
         }
         json[length] = '}';
         return from == record.length + 1 ? new Parsed(key, Arrays.copyOf(json, length + 1)) : null;
+    }
+
+    private static byte[] keyOf(byte[] record, int from, int to) {
+        for (int at = from; at < to; at++) {
+            if (record[at] == '.') {
+                return Keys.ofUnquoted(new String(record, from, to - from, UTF_8))
+                        .getBytes(UTF_8);
+            }
+        }
+        return Arrays.copyOfRange(record, from, to);
     }
 
     /** Returns -1 if the field is missing or not plain. */

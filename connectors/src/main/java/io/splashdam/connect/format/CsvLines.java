@@ -1,10 +1,13 @@
 package io.splashdam.connect.format;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.splashdam.state.remedy.Remedy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,17 +24,54 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * @param separator one ASCII character
- * @param key the column whose text becomes the key; null for no key
+ * @param key the column whose text becomes the key; null for no key. Its name may differ in case and separators. Without
+ *     quotes, {@code 17.0} gives the key {@code 17}
+ * @param skippedLines see {@link #withSkippedLines}
+ * @param names see {@link #withNames}; empty if the files have a header
+ * @param nullTexts see {@link #withNullTexts}
+ * @param hasNullPadding see {@link #withNullPadding}
+ * @param locale see {@link #withLocale}; null if no column is converted
+ * @param localeColumns the columns with numbers of the locale
  */
-public record CsvLines(char separator, @Nullable String key) implements RecordFormat {
+public record CsvLines(
+        char separator,
+        @Nullable String key,
+        int skippedLines,
+        List<String> names,
+        List<String> nullTexts,
+        boolean hasNullPadding,
+        @Nullable Locale locale,
+        List<String> localeColumns)
+        implements RecordFormat {
     private static final JsonStringEncoder JSON = JsonStringEncoder.getInstance();
 
-    /** Checks that the separator is an ASCII character other than a quote or a line end. */
+    /** Throws an {@code IllegalArgumentException} if a setting is invalid. */
     public CsvLines {
+        names = List.copyOf(names);
+        nullTexts = List.copyOf(nullTexts);
+        localeColumns = List.copyOf(localeColumns);
+        if (skippedLines < 0) {
+            throw new IllegalArgumentException("csv.skip=" + skippedLines + ": expected at least 0");
+        }
+        if ((locale == null) != localeColumns.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "csv.locale and csv.locale.columns require each other; name the locale and the columns with numbers, because other columns may have texts such as 1.200");
+        }
+        if (locale != null
+                && (locale.getLanguage().isEmpty()
+                        || !List.of(Locale.getISOLanguages()).contains(locale.getLanguage()))) {
+            throw new IllegalArgumentException(
+                    "csv.locale=" + locale + ": expected a language tag such as de, de-CH or en");
+        }
         if (separator > 127 || separator == '"' || separator == '\n' || separator == '\r') {
             throw new IllegalArgumentException(
                     "csv.separator=" + separator + ": expected one ASCII character that is not a quote or a line end");
         }
+    }
+
+    /** Creates the format of files that begin with their header. */
+    public CsvLines(char separator, @Nullable String key) {
+        this(separator, key, 0, List.of(), List.of(), false, null, List.of());
     }
 
     /** Returns the format with a comma as separator. */
@@ -39,9 +79,52 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
         return new CsvLines(',', key);
     }
 
+    /** Returns a copy with another key column, or without keys if {@code column} is null. */
     @Override
-    public boolean hasHeader() {
+    public CsvLines withKey(@Nullable String column) {
+        return new CsvLines(separator, column, skippedLines, names, nullTexts, hasNullPadding, locale, localeColumns);
+    }
+
+    /** Returns a copy that ignores the first lines of each file, such as a title. Blank lines count, and quotes have no meaning. */
+    public CsvLines withSkippedLines(int count) {
+        return new CsvLines(separator, key, count, names, nullTexts, hasNullPadding, locale, localeColumns);
+    }
+
+    /** Returns a copy for files without a header, whose columns have these names. */
+    public CsvLines withNames(String... columns) {
+        return new CsvLines(
+                separator, key, skippedLines, List.of(columns), nullTexts, hasNullPadding, locale, localeColumns);
+    }
+
+    /** Returns a copy that reads these texts as null in all columns, with or without quotes. */
+    public CsvLines withNullTexts(String... texts) {
+        return new CsvLines(separator, key, skippedLines, names, List.of(texts), hasNullPadding, locale, localeColumns);
+    }
+
+    /** Returns a copy that fills a row with nulls if it has too few fields. */
+    public CsvLines withNullPadding() {
+        return new CsvLines(separator, key, skippedLines, names, nullTexts, true, locale, localeColumns);
+    }
+
+    /**
+     * Returns a copy that converts the numbers in some columns: in German, {@code 12.000,5} becomes the JSON number
+     * {@code 12000.5}. A row with any other text in these columns is rejected.
+     *
+     * @throws IllegalArgumentException if there are no columns, or the language is unknown
+     */
+    public CsvLines withLocale(Locale ofNumbers, String... columns) {
+        return new CsvLines(
+                separator, key, skippedLines, names, nullTexts, hasNullPadding, ofNumbers, List.of(columns));
+    }
+
+    @Override
+    public boolean hasColumns() {
         return true;
+    }
+
+    @Override
+    public List<String> givenColumns() throws BadFormat {
+        return names.isEmpty() ? List.of() : new CsvColumns(unique(names), this);
     }
 
     /**
@@ -94,8 +177,9 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
         if (text.matches("sep=.")) {
             throw new BadFormat("declares the separator '" + text.charAt(4) + "', not '" + separator + "'");
         }
-        List<String> names = fields(text).stream().map(CsvLines::orEmpty).toList();
-        return names.stream().allMatch(String::isBlank) ? List.of() : new CsvColumns(unique(names), key);
+        List<String> found =
+                fields(text, new BitSet()).stream().map(CsvLines::orEmpty).toList();
+        return found.stream().allMatch(String::isBlank) ? List.of() : new CsvColumns(unique(found), this);
     }
 
     /** Makes the column names unique, because the fields of a JSON object need different names. */
@@ -125,35 +209,56 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
         if (record.length == 0) {
             return null;
         }
-        Parsed plain = columns instanceof CsvColumns prepared ? prepared.parse(record, separator) : null;
-        return plain != null ? plain : parseAny(record, columns);
+        CsvColumns prepared = columns instanceof CsvColumns known ? known : new CsvColumns(columns, this);
+        Parsed plain = prepared.parse(record, separator);
+        return plain != null ? plain : parseAny(record, prepared);
     }
 
-    Parsed parseAny(byte[] record, List<String> columns) throws BadFormat {
-        List<@Nullable String> fields = fields(StrictText.decodeUtf8(record));
-        if (fields.size() != columns.size()) {
-            throw new BadFormat("has " + fields.size() + " fields, but the header names " + columns.size());
+    Parsed parseAny(byte[] record, CsvColumns columns) throws BadFormat {
+        BitSet quoted = new BitSet();
+        List<@Nullable String> fields = fields(StrictText.decodeUtf8(record), quoted);
+        if (fields.size() > columns.size() || (fields.size() < columns.size() && !hasNullPadding)) {
+            throw wrongCount(fields.size(), columns.size());
         }
-        return new Parsed(keyOf(fields, columns), json(fields, columns));
+        while (fields.size() < columns.size()) {
+            fields.add(null);
+        }
+        for (int i = 0; i < fields.size(); i++) {
+            String field = fields.get(i);
+            fields.set(i, field == null || nullTexts.contains(field) ? null : columns.convert(i, field));
+        }
+        return new Parsed(keyOf(fields, quoted, columns), json(fields, columns));
     }
 
-    private byte @Nullable [] keyOf(List<@Nullable String> fields, List<String> columns) throws BadFormat {
+    private BadFormat wrongCount(int fields, int columns) {
+        String remedy = fields < columns
+                ? "to fill short rows with nulls, set csv.null.padding=true" + Remedy.inJava("withNullPadding")
+                : "check csv.separator, or set csv.skip if the file begins with a title"
+                        + Remedy.inJava("withSkippedLines");
+        return new BadFormat("has " + fields + " fields, but "
+                + (names.isEmpty() ? "the header names " : "csv.names has ") + columns + "; " + remedy);
+    }
+
+    private byte @Nullable [] keyOf(List<@Nullable String> fields, BitSet quoted, CsvColumns columns) throws BadFormat {
         if (key == null) {
             return null;
         }
-        int column = columns.indexOf(key);
+        int column = columns.keyColumn();
         if (column < 0) {
             throw new BadFormat("the header has no column " + key + ", which is configured as the key; it has "
-                    + String.join(", ", columns));
+                    + String.join(", ", columns) + ". Set csv.skip for title lines, or csv.names if there is no header"
+                    + Remedy.inJava("withSkippedLines, withNames"));
         }
-        return orEmpty(fields.get(column)).getBytes(StandardCharsets.UTF_8);
+        String text = orEmpty(fields.get(column));
+        boolean isText = quoted.get(column) && !columns.hasNumbers(column);
+        return (isText ? text : Keys.ofUnquoted(text)).getBytes(StandardCharsets.UTF_8);
     }
 
     private static String orEmpty(@Nullable String field) {
         return field == null ? "" : field;
     }
 
-    private static byte[] json(List<@Nullable String> fields, List<String> columns) {
+    private static byte[] json(List<@Nullable String> fields, CsvColumns columns) {
         StringBuilder json = new StringBuilder(256);
         for (int i = 0; i < fields.size(); i++) {
             json.append(i == 0 ? "{\"" : ",\"");
@@ -161,6 +266,8 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
             String field = fields.get(i);
             if (field == null) {
                 json.append("\":null");
+            } else if (columns.hasNumbers(i)) {
+                json.append("\":").append(field);
             } else {
                 json.append("\":\"");
                 JSON.quoteAsString(field, json);
@@ -170,14 +277,15 @@ public record CsvLines(char separator, @Nullable String key) implements RecordFo
         return json.append('}').toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns the fields of one record. An empty field without quotes is null. */
-    List<@Nullable String> fields(String text) throws BadFormat {
+    /** Returns the fields of one record. An empty field without quotes is null. Sets the bit of each quoted field. */
+    private List<@Nullable String> fields(String text, BitSet quoted) throws BadFormat {
         List<@Nullable String> fields = new ArrayList<>();
         int at = 0;
         while (at <= text.length()) {
             if (at < text.length() && text.charAt(at) == '"') {
                 StringBuilder field = new StringBuilder();
                 at = quoted(text, at, field) + 1;
+                quoted.set(fields.size());
                 fields.add(field.toString());
             } else {
                 int separatorAt = text.indexOf(separator, at);

@@ -55,6 +55,9 @@ final class JsonKeys {
         if (!new String(bytes, StandardCharsets.UTF_8).equals(parser.getText())) {
             throw new BadFormat("the key " + name + " contains half of a surrogate pair, which UTF-8 cannot represent");
         }
+        if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+            return Keys.ofUnquoted(parser.getText()).getBytes(StandardCharsets.UTF_8);
+        }
         return parser.hasToken(JsonToken.VALUE_NULL) ? null : bytes;
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Two usual deviations are accepted, and are removed from the value:
  *
  * <ul>
- *   <li>The lines may be the elements of an array, as {@code sqlite3 -json} writes them.
+ *   <li>The objects may be the elements of an array, and may be indented. An object with several lines loses its whitespace.
  *   <li>{@code NaN}, {@code Infinity} and {@code -Infinity} may lack their quotes, as in the JSON of DuckDB and Python.
  * </ul>
  *
@@ -31,8 +31,13 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
     private static final Pattern NON_FINITE = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(NaN|-?Infinity)");
 
     @Override
+    public JsonLines withKey(@Nullable String field) {
+        return new JsonLines(field);
+    }
+
+    @Override
     public int end(byte[] bytes, int from, int to) {
-        return RecordFormat.lineEnd(bytes, from, to);
+        return JsonElements.end(bytes, from, to);
     }
 
     @Override
@@ -49,20 +54,38 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
             }
             byte[] found = JsonKeys.find(parser, text, key);
             if (text.startsWith(",", (int) parser.currentLocation().getCharOffset())) {
-                throw new BadFormat("has several values; write each object on its own line, as jq -c '.[]' does");
+                throw new BadFormat("has several values; write each object on its own line, or put them into an array");
             }
             if (parser.nextToken() != null) {
                 throw new JsonParseException(parser, "expected the end of the line after the object");
             }
             if (key != null && found == null) {
-                throw new BadFormat("has no field " + key + ", which is configured as the key");
+                found = keyInOtherSpelling(text, key);
             }
-            return new Parsed(found, text.equals(line) ? record : text.strip().getBytes(StandardCharsets.UTF_8));
+            byte[] value = text.equals(line) ? record : text.strip().getBytes(StandardCharsets.UTF_8);
+            return new Parsed(found, text.indexOf('\n') < 0 ? value : JsonText.compact(value));
         } catch (JsonParseException e) {
-            throw new BadFormat("not JSON, column " + e.getLocation().getColumnNr() + ": "
-                    + e.getOriginalMessage().lines().findFirst().orElse(""));
+            int row = e.getLocation().getLineNr();
+            throw new BadFormat(
+                    "not JSON, " + (row > 1 ? "line " + row + " of the object, " : "") + "column "
+                            + e.getLocation().getColumnNr() + ": "
+                            + e.getOriginalMessage().lines().findFirst().orElse(""),
+                    JsonElements.isUnclosed(record));
         } catch (IOException e) {
             throw new BadFormat("exceeds a limit of the JSON parser: " + e.getMessage());
+        }
+    }
+
+    private static byte[] keyInOtherSpelling(String object, String key) throws IOException, BadFormat {
+        List<String> names = AddedFields.namesOf(object);
+        int index = Keys.columnOf(key, names);
+        try (JsonParser parser = JsonValues.parserOf(object)) {
+            parser.nextToken();
+            byte[] found = index < 0 ? null : JsonKeys.find(parser, object, names.get(index));
+            if (found == null) {
+                throw new BadFormat("has no field " + key + ", which is configured as the key");
+            }
+            return found;
         }
     }
 
@@ -74,12 +97,12 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
             return line;
         }
         if (from < 0 || to <= from) {
-            return List.of("[", "]", "[]").contains(line.strip()) ? "" : line;
+            return List.of("[", "]", "[]", ",").contains(line.strip()) ? "" : line;
         }
         String before = line.substring(0, from).strip();
         String after = line.substring(to).strip();
         boolean isElement =
-                List.of("", "[").contains(before) && List.of("", ",", "]").contains(after);
+                List.of("", "[", ",").contains(before) && List.of("", ",", "]").contains(after);
         return isElement && !(before + after).isEmpty() ? " ".repeat(from) + line.substring(from, to) : line;
     }
 

@@ -13,4 +13,9 @@ public record ParquetRows(@Nullable String key) implements FileFormat {
     public static ParquetRows of(@Nullable String key) {
         return new ParquetRows(key);
     }
+
+    @Override
+    public ParquetRows withKey(@Nullable String column) {
+        return new ParquetRows(column);
+    }
 }

@@ -11,13 +11,23 @@ public non-sealed interface RecordFormat extends FileFormat {
      */
     int end(byte[] bytes, int from, int to);
 
-    /** Returns true if the first record of each file that is not blank contains the column names. */
-    default boolean hasHeader() {
+    /** Returns true if records have columns. Without {@link #givenColumns}, the first record that is not blank names them. */
+    default boolean hasColumns() {
         return false;
     }
 
+    /** Returns the number of lines that are ignored at the beginning of each file. Only called if {@link #hasColumns}. */
+    default int skippedLines() {
+        return 0;
+    }
+
+    /** Returns the column names of files without a header, or else an empty list. Only called if {@link #hasColumns}. */
+    default List<String> givenColumns() throws BadFormat {
+        return List.of();
+    }
+
     /**
-     * Returns the column names of a header record. Only called if {@link #hasHeader}.
+     * Returns the column names of a header record. Only called if {@link #hasColumns}.
      *
      * @param header UTF-8, without its line end
      * @return an empty list if the record is blank, so that the next record is the header
@@ -30,7 +40,7 @@ public non-sealed interface RecordFormat extends FileFormat {
      * Parses one record.
      *
      * @param record UTF-8 unless the format allows other bytes, without its line end
-     * @param columns the column names if {@link #hasHeader}, otherwise empty
+     * @param columns the column names if {@link #hasColumns}, otherwise empty
      * @return null for a blank line, which is not a record
      * @throws BadFormat with the reason
      */

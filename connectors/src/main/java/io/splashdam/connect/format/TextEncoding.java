@@ -143,6 +143,11 @@ public record TextEncoding(@Nullable Charset charset, int markBytes, boolean end
         return to - size >= from && unit(bytes, to - size) == '\r' ? to - size : to;
     }
 
+    /** Returns true if some bytes are exactly one ASCII character. */
+    public boolean isCharacter(byte[] bytes, char ascii) {
+        return bytes.length == unitBytes() && unit(bytes, 0) == ascii;
+    }
+
     /** Counts the line ends within a record. */
     public int lines(byte[] bytes, int from, int to) {
         int lines = 0;

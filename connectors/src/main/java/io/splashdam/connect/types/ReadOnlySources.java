@@ -38,7 +38,11 @@ final class ReadOnlySources {
 
     private static DataFiles like(@Nullable SourceConnector original, DataFiles sample) {
         if (original instanceof DataFiles it && !(it.format() instanceof WholeFiles)) {
-            return sample.as(it.format()).withCharset(it.charset()).withMaxRecordBytes(it.maxRecordBytes());
+            return sample.as(it.format())
+                    .withHivePartitioning(it.hasHivePartitioning())
+                    .withFileNameField(it.fileNameField())
+                    .withCharset(it.charset())
+                    .withMaxRecordBytes(it.maxRecordBytes());
         }
         if (original instanceof LogFiles it) {
             return sample.as(it.format()).withCharset(it.charset()).withMaxRecordBytes(it.maxRecordBytes());
@@ -66,7 +70,7 @@ final class ReadOnlySources {
 
     private static FileFormat withKey(FileFormat format, String key) {
         if (format instanceof CsvLines csv) {
-            return new CsvLines(csv.separator(), key);
+            return csv.withKey(key);
         }
         return format instanceof ParquetRows ? ParquetRows.of(key) : new JsonLines(key);
     }

@@ -28,6 +28,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +64,14 @@ final class SourceTypes {
         FileFormat format = format(connectorProperties);
         String folder = connectorProperties.optional("move.to");
         connectorProperties.warnUnless(format instanceof RecordFormat, "charset", "format=text, utf8, json or csv");
+        connectorProperties.warnUnless(
+                !(format instanceof TextLines || format instanceof WholeFiles),
+                "filename.field",
+                "format=json, csv or parquet");
         return (folder == null ? byDefault : byDefault.movingTo(folder))
                 .as(format)
+                .withHivePartitioning(connectorProperties.flag("hive.partitioning", true))
+                .withFileNameField(connectorProperties.optional("filename.field"))
                 .withCharset(charset(connectorProperties))
                 .withMaxRecordBytes(connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()))
                 .withSettleMs(connectorProperties.number("settle.ms", (int) byDefault.settleMs()));
@@ -107,23 +115,39 @@ final class SourceTypes {
     private static FileFormat format(ConnectorProperties connectorProperties) {
         String format = connectorProperties.text("format", "text");
         String key = connectorProperties.optional("key");
-        String separator = connectorProperties.text("csv.separator", ",").replace("\\t", "\t");
+        CsvLines csv = csv(connectorProperties, key);
         connectorProperties.warnUnless(format.matches("json|csv|parquet"), "key", "format=json, csv or parquet");
-        connectorProperties.warnUnless(format.equals("csv"), "csv.separator", "format=csv");
-        if (separator.length() != 1) {
-            throw new IllegalArgumentException("csv.separator=" + separator + ": expected one character");
+        for (String setting : List.of("separator", "skip", "names", "nullstr", "null.padding", "locale")) {
+            connectorProperties.warnUnless(format.equals("csv"), "csv." + setting, "format=csv");
         }
         return switch (format) {
             case "whole" -> new WholeFiles();
             case "text" -> new TextLines(false);
             case "utf8" -> new TextLines(true);
             case "json" -> new JsonLines(key);
-            case "csv" -> new CsvLines(separator.charAt(0), key);
+            case "csv" -> csv;
             case "parquet" -> new ParquetRows(key);
             default ->
                 throw new IllegalArgumentException(
                         "format=" + format + ": expected text, utf8, json or csv, or parquet or whole with type=files");
         };
+    }
+
+    private static CsvLines csv(ConnectorProperties connectorProperties, @Nullable String key) {
+        String separator = connectorProperties.text("csv.separator", ",").replace("\\t", "\t");
+        if (separator.length() != 1) {
+            throw new IllegalArgumentException("csv.separator=" + separator + ": expected one character");
+        }
+        String locale = connectorProperties.optional("csv.locale");
+        return new CsvLines(
+                separator.charAt(0),
+                key,
+                connectorProperties.number("csv.skip", 0),
+                connectorProperties.list("csv.names"),
+                connectorProperties.list("csv.nullstr"),
+                connectorProperties.flag("csv.null.padding"),
+                locale == null ? null : Locale.forLanguageTag(locale.replace('_', '-')),
+                connectorProperties.list("csv.locale.columns"));
     }
 
     static Database database(ConnectorProperties connectorProperties) {

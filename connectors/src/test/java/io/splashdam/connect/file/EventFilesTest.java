@@ -198,7 +198,7 @@ class EventFilesTest extends DataFilesFixture {
     void aServiceWaitsForHalfALineAndForAFileThatIsBeingRewritten() throws IOException {
         write("a", "one\ntw");
         try (Polled source = TestSource.of(files("a")).open(Map.of())) {
-            assertThat(follow(source, 60_000)).containsExactly("one");
+            assertThat(follow(source, 8000)).containsExactly("one");
             append("a", "o\n");
             assertThat(follow(source, 400)).containsExactly("two");
             write("a", "");

@@ -239,7 +239,11 @@ class TailSourceTest {
             read(source);
         }
         assertThat(out.values).containsExactly("{\"id\":\"1\",\"name\":\"Ann\"}", "{\"id\":\"2\",\"name\":\"Bob\"}");
-        assertThat(out.rejected).containsExactly(file() + " line 4: has 1 fields, but the header names 2 [broken]");
+        assertThat(out.rejected)
+                .singleElement()
+                .asString()
+                .startsWith(file() + " line 4: has 1 fields, but the header names 2;")
+                .endsWith("[broken]");
     }
 
     @ParameterizedTest

@@ -48,9 +48,10 @@ class FormatTest {
             StringBuilder text = new StringBuilder();
             random.ints(1 + random.nextInt(5), 0, 12).forEach(i -> text.append(",,\t\\\"ab /~\u007fø".charAt(i)));
             byte[] record = bytes(text.toString());
-            RecordFormat.Parsed plain = new CsvColumns(columns, format.key()).parse(record, format.separator());
+            CsvColumns prepared = new CsvColumns(columns, format);
+            RecordFormat.Parsed plain = prepared.parse(record, format.separator());
             if (plain != null) {
-                RecordFormat.Parsed expected = format.parseAny(record, columns);
+                RecordFormat.Parsed expected = format.parseAny(record, prepared);
                 assertThat(plain.key()).isEqualTo(expected.key());
                 assertThat(plain.value()).isEqualTo(expected.value());
                 plainCount++;
@@ -71,12 +72,16 @@ class FormatTest {
 
     @Test
     void whatIsNotCsvIsRejectedWithTheReason() {
-        assertThatThrownBy(() -> csv("7,Ann")).hasMessage("has 2 fields, but the header names 3");
+        assertThatThrownBy(() -> csv("7,Ann"))
+                .hasMessageContainingAll("has 2 fields, but the header names 3", "csv.null.padding");
         assertThatThrownBy(() -> csv("7,\"Ann,x")).hasMessage("column 3: the quote is never closed");
         assertThatThrownBy(() -> csv("7,\"Ann\"x,y"))
                 .hasMessage("column 8: expected a separator after the closing quote");
         assertThatThrownBy(() -> CsvLines.of("no").parse(bytes("1,2,3"), COLUMNS))
-                .hasMessage("the header has no column no, which is configured as the key; it has id, name, note");
+                .hasMessageContainingAll(
+                        "the header has no column no, which is configured as the key; it has id, name, note",
+                        "csv.skip",
+                        "csv.names");
         assertThatThrownBy(() -> CsvLines.of("id").parse(new byte[] {'1', ',', (byte) 0xff, ',', '2'}, COLUMNS))
                 .hasMessage("byte 3 of the record is not UTF-8 (0xff)");
     }

@@ -21,6 +21,9 @@ class SourceFingerprintsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             type=files mode=feed path=./in/*.csv format=csv key=id settle.ms=5 | files in/*.csv, format=csv, csv.separator=',', key=id
+            type=files mode=feed path=in format=csv csv.skip=2 csv.names=a,b csv.nullstr=NA,- csv.null.padding=true | files in, format=csv, csv.separator=',', csv.skip=2, csv.names=[a, b], csv.nullstr=[NA, -], csv.null.padding=true
+            type=log path=a format=csv csv.locale=de_CH csv.locale.columns=a,b | log a, format=csv, csv.separator=',', csv.locale=de-CH, csv.locale.columns=[a, b]
+            type=files mode=feed path=in format=json hive.partitioning=false filename.field=f | files in, format=json, hive.partitioning=false, filename.field=f
             type=files mode=mirror path=in format=parquet max.record.bytes=9 | files in, format=parquet
             type=log path=a.log format=json charset=latin1 rotation.wait.ms=5 | log a.log, format=json, charset=ISO-8859-1
             type=files mode=feed path=in move.to=done format=whole | files in, format=whole

@@ -1,0 +1,91 @@
+package io.splashdam.connect.file;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the compressions of text files, with the bytes with which their files begin. */
+enum Compression {
+    GZIP("1f8b08"),
+    ZSTD("28b52ffd"),
+    ZIP("504b0304");
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final String magic;
+
+    Compression(String magic) {
+        this.magic = magic;
+    }
+
+    /** Returns null if the file is not compressed. */
+    static @Nullable Compression of(FileChannel channel) throws IOException {
+        ByteBuffer head = ByteBuffer.allocate(4);
+        while (head.hasRemaining() && channel.read(head, head.position()) > 0) {
+            // Continue until the buffer is full or the file ends.
+        }
+        String hex = HexFormat.of().formatHex(head.array(), 0, head.position());
+        return Arrays.stream(values())
+                .filter(each -> hex.startsWith(each.magic))
+                .findFirst()
+                .orElse(null);
+    }
+
+    InputStream decompress(InputStream stored) throws IOException {
+        return switch (this) {
+            case GZIP -> new GZIPInputStream(stored, BUFFER_BYTES);
+            case ZSTD -> new ZstdInputStreamNoFinalizer(stored);
+            case ZIP -> new OnlyFile(new BufferedInputStream(stored, BUFFER_BYTES));
+        };
+    }
+
+    /** Reads the file in a zip archive, and fails at its end if another file follows. */
+    private static final class OnlyFile extends ZipInputStream {
+        private boolean isInFile;
+        private boolean hasOtherFile;
+
+        OnlyFile(InputStream stored) throws IOException {
+            // Names are not used, and any bytes are valid in this charset.
+            super(stored, ISO_8859_1);
+            if (!findFile()) {
+                close();
+                throw new EOFException();
+            }
+            isInFile = true;
+        }
+
+        private boolean findFile() throws IOException {
+            ZipEntry entry = getNextEntry();
+            while (entry != null && (entry.isDirectory() || entry.getName().startsWith("__MACOSX/"))) {
+                entry = getNextEntry();
+            }
+            return entry != null;
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            int count = hasOtherFile ? -1 : super.read(bytes, from, length);
+            if (count < 0 && isInFile) {
+                isInFile = false;
+                hasOtherFile = findFile();
+            }
+            if (hasOtherFile) {
+                throw new ZipException("a zip archive must have exactly one file, so unpack this one");
+            }
+            return count;
+        }
+    }
+}
