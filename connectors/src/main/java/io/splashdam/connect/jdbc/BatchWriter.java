@@ -33,7 +33,8 @@ final class BatchWriter {
         /** Called if the table was missing, and this or another sink has created it. The changes are then committed. */
         default void onTableFound(DatabaseTable table) throws SQLException {}
 
-        void beforeCommit(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException;
+        /** Called first in each transaction that writes rows, so that a successor finds it by its offsets. */
+        void beforeRows(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException;
     }
 
     BatchWriter(JdbcSink sink, SinkSession session, Listener listener) throws IOException, SQLException {
@@ -105,8 +106,9 @@ final class BatchWriter {
     private void writeChanges(List<RowChange> changes, Map<TopicPartition, Long> nextOffsets)
             throws SQLException, IOException, RejectedRecords {
         try {
+            listener.beforeRows(nextOffsets);
             table().writer().write(changes);
-            commit(nextOffsets);
+            connection.commit();
         } catch (SQLException e) {
             if (SqlFailure.isUnrelatedToRow(e)) {
                 throw e;
@@ -122,12 +124,13 @@ final class BatchWriter {
      */
     private void writeAccepted(List<RowChange> changes, Map<TopicPartition, Long> nextOffsets)
             throws SQLException, IOException, RejectedRecords {
+        listener.beforeRows(nextOffsets);
         Map<SinkRecord, String> refused = RejectedRows.write(connection, table().writer(), changes);
         if (!refused.isEmpty()) {
             throw new RejectedRecords(refused);
         }
         try {
-            commit(nextOffsets);
+            connection.commit();
         } catch (SQLException e) {
             if (SqlFailure.isUnrelatedToRow(e) || changes.isEmpty()) {
                 throw e;
@@ -154,10 +157,5 @@ final class BatchWriter {
         writeChanges(firstHalf, afterFirstHalf);
         committed.putAll(afterFirstHalf);
         writeChanges(changes.subList(firstHalf.size(), changes.size()), nextOffsets);
-    }
-
-    private void commit(Map<TopicPartition, Long> nextOffsets) throws SQLException, IOException {
-        listener.beforeCommit(nextOffsets);
-        connection.commit();
     }
 }

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.row.JsonRow.Literal;
 import io.splashdam.pipeline.row.JsonRow.Nested;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,11 @@ final class ColumnTypes {
             case DATE -> dialect == Dialect.SQLITE ? text : "DATE";
             case TIME -> isStandard ? "TIME" + digits : dialect == Dialect.MYSQL ? "TIME(6)" : text;
             case TIMESTAMP -> isStandard ? "TIMESTAMP" + digits : dialect == Dialect.MYSQL ? "DATETIME(6)" : text;
-            case TIMESTAMPTZ -> isStandard ? "TIMESTAMP" + digits + " WITH TIME ZONE" : text;
+            case TIMESTAMPTZ ->
+                isStandard
+                        ? "TIMESTAMP" + digits + " WITH TIME ZONE"
+                        // The TIMESTAMP of MySQL ends in 2038.
+                        : dialect == Dialect.MYSQL ? "DATETIME(6)" : text;
             case UUID -> isStandard ? "UUID" : text;
             case JSON -> dialect == Dialect.POSTGRESQL ? "JSONB" : text;
         };

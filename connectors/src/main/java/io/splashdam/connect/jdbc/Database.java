@@ -88,7 +88,25 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
 
     /** Opens a connection for a sink. */
     Connection connect() throws IOException {
-        return connect(Map.of(), true);
+        Connection connection = connect(Map.of(), true);
+        try {
+            configureForWriting(connection);
+            return connection;
+        } catch (SQLException e) {
+            throw closeAfter(SqlFailure.of(this, "connecting", e), connection);
+        }
+    }
+
+    private void configureForWriting(Connection connection) throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        if (dialect == Dialect.POSTGRESQL && !isGiven("prepareThreshold")) {
+            PostgresPooler.disablePreparingIfPooled(connection);
+        } else if (dialect == Dialect.MYSQL) {
+            try (Statement statement = connection.createStatement()) {
+                // Otherwise a server that is not strict would change the values that do not fit their columns.
+                statement.execute("SET sql_mode = CONCAT_WS(',', NULLIF(@@sql_mode, ''), 'STRICT_ALL_TABLES')");
+            }
+        }
     }
 
     /**
@@ -96,18 +114,11 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
      * prepared on the server, because prepared queries fail after a column was added to the table.
      */
     Connection connectForText() throws IOException {
-        if (!url.startsWith("jdbc:postgresql:")) {
-            return connect(Map.of(), false);
-        }
-        Connection connection = connect(Map.of("binaryTransfer", "false", "prepareThreshold", "0"), false);
-        try (Statement statement = connection.createStatement()) {
-            statement.execute("SET bytea_output = 'hex'");
-            statement.execute("SET intervalstyle = 'postgres'");
-            connection.commit();
-            return connection;
-        } catch (SQLException e) {
-            throw SqlFailure.of(this, "connecting", e);
-        }
+        return connect(
+                url.startsWith("jdbc:postgresql:")
+                        ? Map.of("binaryTransfer", "false", "prepareThreshold", "0")
+                        : Map.of(),
+                false);
     }
 
     /** Creates the reader or writer of a table. */

@@ -38,16 +38,32 @@ record DatabaseClock(
                         .replace('T', ' ');
             }
             if (zone == null && !column.hasTimeZone()) {
-                return text(read(statement, "SELECT LOCALTIMESTAMP", LocalDateTime.class)
-                        .minus(ago));
+                return text(localTime(statement).minus(ago));
             }
-            Instant now = read(statement, "SELECT CURRENT_TIMESTAMP", java.sql.Timestamp.class)
-                    .toInstant()
-                    .minus(ago);
+            Instant now = instant(statement).minus(ago);
             return column.hasTimeZone()
                     ? text(LocalDateTime.ofInstant(now, ZoneOffset.UTC)) + "Z"
                     : text(LocalDateTime.ofInstant(now, zone == null ? ZoneOffset.UTC : zone));
         }
+    }
+
+    private LocalDateTime localTime(Statement statement) throws SQLException, IOException {
+        return dialect == Dialect.MYSQL
+                ? ofMysql(statement, "NOW(6)")
+                : read(statement, "SELECT LOCALTIMESTAMP", LocalDateTime.class);
+    }
+
+    private Instant instant(Statement statement) throws SQLException, IOException {
+        return dialect == Dialect.MYSQL
+                ? ofMysql(statement, "UTC_TIMESTAMP(6)").toInstant(ZoneOffset.UTC)
+                : read(statement, "SELECT CURRENT_TIMESTAMP", java.sql.Timestamp.class)
+                        .toInstant();
+    }
+
+    /** Reads a text, because the drivers assume that the server has the time zone of this process. */
+    private static LocalDateTime ofMysql(Statement statement, String function) throws SQLException, IOException {
+        return LocalDateTime.parse(read(statement, "SELECT CAST(" + function + " AS CHAR)", String.class)
+                .replace(' ', 'T'));
     }
 
     private static <T> T read(Statement statement, String sql, Class<T> type) throws SQLException, IOException {

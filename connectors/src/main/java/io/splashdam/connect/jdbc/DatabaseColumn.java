@@ -16,13 +16,15 @@ import java.util.Locale;
  */
 record DatabaseColumn(
         String name, String quoted, int type, String typeName, int precision, int scale, boolean isNullable) {
-    static DatabaseColumn of(ResultSetMetaData columns, int index, String quote) throws SQLException {
+    static DatabaseColumn of(ResultSetMetaData columns, int index, String quote, Dialect dialect) throws SQLException {
         String name = columns.getColumnLabel(index);
         String typeName = columns.getColumnTypeName(index);
+        // The TIMESTAMP of MySQL is an instant, although its drivers report it like a DATETIME.
+        boolean isInstant = dialect == Dialect.MYSQL && "timestamp".equalsIgnoreCase(typeName);
         return new DatabaseColumn(
                 name,
                 quoted(name, quote),
-                columns.getColumnType(index),
+                isInstant ? Types.TIMESTAMP_WITH_TIMEZONE : columns.getColumnType(index),
                 typeName == null ? "" : typeName.toLowerCase(Locale.ROOT),
                 columns.getPrecision(index),
                 columns.getScale(index),

@@ -10,8 +10,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -113,7 +116,7 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
             ResultSetMetaData described = none.getMetaData();
             List<DatabaseColumn> columns = new ArrayList<>();
             for (int i = 1; i <= described.getColumnCount(); i++) {
-                columns.add(DatabaseColumn.of(described, i, quote));
+                columns.add(DatabaseColumn.of(described, i, quote, Dialect.of(connection)));
             }
             return List.copyOf(columns);
         }
@@ -136,10 +139,53 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         return Set.copyOf(names(connection, select));
     }
 
-    /** Returns true if a column of PostgreSQL is {@code GENERATED ALWAYS AS IDENTITY}. */
-    boolean hasStrictIdentity(Connection connection) throws SQLException {
+    /** Returns the columns of PostgreSQL that are {@code GENERATED ALWAYS AS IDENTITY}, and can therefore not be updated. */
+    Set<String> strictIdentities(Connection connection) throws SQLException {
         String select = "SELECT attname FROM pg_attribute WHERE attrelid = CAST(? AS regclass) AND attidentity = 'a'";
-        return dialect == Dialect.POSTGRESQL && !names(connection, select).isEmpty();
+        return dialect == Dialect.POSTGRESQL ? Set.copyOf(names(connection, select)) : Set.of();
+    }
+
+    /** Returns the columns that PostgreSQL or MySQL compute from other columns. */
+    Set<String> generatedColumns(Connection connection) throws SQLException {
+        // The column attgenerated does not exist before PostgreSQL 12.
+        String select =
+                "SELECT attname FROM pg_attribute a WHERE attrelid = CAST(? AS regclass) AND to_jsonb(a) ->> 'attgenerated' <> ''";
+        return dialect == Dialect.POSTGRESQL
+                ? Set.copyOf(names(connection, select))
+                : columnsOfMysql(connection, "Extra LIKE '% GENERATED%'");
+    }
+
+    /** Returns the columns of MySQL that an insert may omit without failing, and without using up a value of a counter. */
+    Set<String> omittableColumns(Connection connection) throws SQLException {
+        return columnsOfMysql(
+                connection,
+                "(`Null` = 'YES' OR `Default` IS NOT NULL OR Extra LIKE '% GENERATED%') AND Extra NOT LIKE '%auto_increment%'");
+    }
+
+    private Set<String> columnsOfMysql(Connection connection, String condition) throws SQLException {
+        Set<String> names = new HashSet<>();
+        if (dialect == Dialect.MYSQL) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet found = statement.executeQuery("SHOW COLUMNS FROM " + sql + " WHERE " + condition)) {
+                while (found.next()) {
+                    names.add(found.getString("Field"));
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Returns true if a unique index of MySQL has exactly these columns. */
+    boolean hasUniqueIndex(Connection connection, Set<String> names) throws SQLException {
+        Map<String, Set<String>> indexes = new HashMap<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet parts = statement.executeQuery("SHOW INDEX FROM " + sql + " WHERE Non_unique = 0")) {
+            while (parts.next()) {
+                indexes.computeIfAbsent(parts.getString("Key_name"), any -> new HashSet<>())
+                        .add(parts.getString("Column_name"));
+            }
+        }
+        return indexes.containsValue(names);
     }
 
     /**

@@ -5,6 +5,7 @@ import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.RowSink;
+import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -106,6 +107,7 @@ final class DirectReplacement implements ReplacingSink, RowSink {
         if (ownership == null) {
             session.holdLock();
             TableOwnership checked = replacement.expectOwn();
+            replacement.offsets.expectNotTakenOver();
             if (table.found().dialect() == Dialect.POSTGRESQL) {
                 // At the commit, a violation could no longer be attributed to its record.
                 session.execute("SET CONSTRAINTS ALL IMMEDIATE");

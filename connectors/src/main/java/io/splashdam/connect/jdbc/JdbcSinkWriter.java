@@ -3,6 +3,7 @@ package io.splashdam.connect.jdbc;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RowSink;
+import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
@@ -49,6 +50,7 @@ final class JdbcSinkWriter implements RowSink {
 
     private void takeOver(SinkConnector.Context context) throws IOException, SQLException {
         offsets.create();
+        new Predecessors(sink, id, session).await(context.partitions());
         marker = rows.hasTable() ? catalog().marker() : TableCatalog.NO_MARKER;
         boolean startsOver = offsets.hasAny() && checkForOtherTable();
         Map<String, String> newTopics = new HashMap<>();
@@ -165,7 +167,7 @@ final class JdbcSinkWriter implements RowSink {
         }
 
         @Override
-        public void beforeCommit(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException {
+        public void beforeRows(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException {
             for (Map.Entry<TopicPartition, Long> entry : nextOffsets.entrySet()) {
                 offsets.advance(entry.getKey(), entry.getValue());
             }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * of a record is the text of the incrementing column.
  *
  * <p>Rows must become visible in the order of this column. If transactions overlap, a row with a smaller value may be
- * committed after one with a larger value, and would be missed. For a table of PostgreSQL whose inserts take their
- * values from a sequence, the source waits for such transactions. Otherwise use a timestamp as well, with a delay that is
+ * committed after one with a larger value, and would be missed. For a table of PostgreSQL or MySQL whose inserts take their
+ * values from a sequence or from {@code AUTO_INCREMENT}, the source waits for such transactions. Otherwise use a timestamp as well, with a delay that is
  * longer than any transaction.
  *
  * @param table a name, or a query in parentheses with an alias

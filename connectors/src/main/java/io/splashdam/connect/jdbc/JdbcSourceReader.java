@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.time.Duration;
 import java.util.List;
@@ -53,9 +54,13 @@ final class JdbcSourceReader implements Source {
         this.time =
                 timestamp == null ? null : new SourceColumn(databaseTable.column(timestamp), databaseTable.dialect());
         this.reader = new RowReader(databaseTable);
-        boolean hasLocks =
-                databaseTable.dialect() == Dialect.POSTGRESQL && !source.table().contains("(");
-        this.openInserts = hasLocks && timestamp == null ? new OpenInserts(databaseTable, id) : null;
+        this.openInserts = timestamp == null ? OpenInserts.of(databaseTable, id, source.maxRows()) : null;
+        if (time != null && time.column().hasTimeZone() && databaseTable.dialect() == Dialect.MYSQL) {
+            // The position is compared with the column in the time zone of the session.
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("SET time_zone = '+00:00'");
+            }
+        }
     }
 
     static JdbcSourceReader open(JdbcSource source, boolean isOnce, @Nullable JdbcPosition position, WriterId writer)
@@ -129,7 +134,10 @@ final class JdbcSourceReader implements Source {
     public boolean poll(SourceOutput output, long maxBytes) throws IOException {
         String sql = sql();
         try {
-            String limit = openInserts == null ? null : openInserts.completeUpTo(connection);
+            String limit = openInserts == null
+                    ? null
+                    : openInserts.completeUpTo(connection, position == null ? null : position.incrementing());
+            reader.begin(connection);
             try (PreparedStatement select = connection.prepareStatement(sql)) {
                 select.setMaxRows(source.maxRows());
                 bind(select, limit);
@@ -171,7 +179,7 @@ final class JdbcSourceReader implements Source {
     private void bind(PreparedStatement select, @Nullable String limit) throws SQLException, IOException {
         int index = 1;
         if (openInserts != null) {
-            select.setObject(index++, limit, Types.OTHER);
+            bindText(select, index++, limit);
         }
         SourceColumn timestamp = time;
         if (timestamp != null) {
@@ -197,13 +205,20 @@ final class JdbcSourceReader implements Source {
     }
 
     /** Binds a value in the database's own text format, which the database converts to the type of the column. */
-    private void bindText(PreparedStatement select, int index, String text) throws SQLException {
-        if (databaseTable.dialect() == Dialect.POSTGRESQL) {
+    private void bindText(PreparedStatement select, int index, @Nullable String text) throws SQLException {
+        if (text == null) {
+            select.setNull(index, Types.NULL);
+        } else if (databaseTable.dialect() == Dialect.POSTGRESQL) {
             select.setObject(index, text, Types.OTHER);
         } else if (WHOLE_NUMBER.matcher(text).matches()) {
             select.setLong(index, Long.parseLong(text));
         } else {
-            select.setString(index, text);
+            // MySQL does not read the Z of a time in UTC.
+            select.setString(
+                    index,
+                    databaseTable.dialect() == Dialect.MYSQL
+                            ? text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,6})Z$", "")
+                            : text);
         }
     }
 

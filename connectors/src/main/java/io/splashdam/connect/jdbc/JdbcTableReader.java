@@ -43,6 +43,7 @@ final class JdbcTableReader implements Source {
     private final RowReader reader;
     private final WriterId writer;
     private final List<DatabaseColumn> keys = new ArrayList<>();
+    private final boolean isPostgres;
     private final String sql;
     private final Statement select;
     private @Nullable ResultSet rows;
@@ -82,12 +83,10 @@ final class JdbcTableReader implements Source {
                 + keys.stream().map(DatabaseColumn::quoted).collect(Collectors.joining(", ", " ORDER BY ", ""));
         this.select = connection.createStatement();
         select.setFetchSize(FETCH_ROWS);
-        if (table.dialect() == Dialect.POSTGRESQL) {
-            // Otherwise rows and keys would change with the time zone of the machine.
-            select.execute("SET TIME ZONE 'UTC'");
-        }
+        this.isPostgres = table.dialect() == Dialect.POSTGRESQL;
         // Both scans of a reading must see the same rows.
-        if (connection.getMetaData().supportsTransactionIsolationLevel(Connection.TRANSACTION_REPEATABLE_READ)) {
+        if (!isPostgres
+                && connection.getMetaData().supportsTransactionIsolationLevel(Connection.TRANSACTION_REPEATABLE_READ)) {
             connection.commit();
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         }
@@ -109,6 +108,7 @@ final class JdbcTableReader implements Source {
         try {
             if (rows == null && !isDeleting && isDue()) {
                 output.beginLoad();
+                beginTransaction();
                 beginScan();
             }
             long bytes = rows == null ? 0 : read(rows, output, maxBytes);
@@ -136,6 +136,14 @@ final class JdbcTableReader implements Source {
         }
         hasWarned = isEmptied;
         return isEmptied;
+    }
+
+    private void beginTransaction() throws SQLException {
+        if (isPostgres) {
+            // Without a time zone, rows and keys would change with that of the machine.
+            select.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SET LOCAL TIME ZONE 'UTC'");
+        }
+        reader.begin(connection);
     }
 
     private ResultSet beginScan() throws SQLException, IOException {

@@ -7,9 +7,11 @@ import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow.Literal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -44,6 +46,15 @@ final class RowReader {
             selected.append(expression == null ? "" : ", " + expression);
         }
         this.count = lastIndex;
+    }
+
+    /** Selects the formats of values for the open transaction. Behind a pooler, the session belongs to other programs too. */
+    void begin(Connection connection) throws SQLException {
+        if (databaseTable.dialect() == Dialect.POSTGRESQL) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("SET LOCAL bytea_output = 'hex'; SET LOCAL intervalstyle = 'postgres'");
+            }
+        }
     }
 
     /** Returns the query for all rows. */

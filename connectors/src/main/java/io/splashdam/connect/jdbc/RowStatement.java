@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param empty {@code sql} without any row. It requires the same table, columns, constraint and privileges
  * @param noRow the error if {@code sql} changes no row; null if that is none
  * @param copy PostgreSQL's {@code COPY} for the parameters of {@code sql}; null if it cannot insert these rows
+ * @param repeated {@code sql} for many rows of MySQL; null if each row needs its own statement
  */
 record RowStatement(
         String sql,
@@ -22,8 +23,9 @@ record RowStatement(
         List<Integer> updateParameters,
         String empty,
         @Nullable String noRow,
-        @Nullable String copy) {
+        @Nullable String copy,
+        @Nullable RepeatedSql repeated) {
     RowStatement(String sql, List<Integer> parameters, String empty) {
-        this(sql, parameters, null, List.of(), empty, null, null);
+        this(sql, parameters, null, List.of(), empty, null, null, null);
     }
 }

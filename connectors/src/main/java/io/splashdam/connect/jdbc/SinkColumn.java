@@ -123,6 +123,9 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             checkBytes(value);
         } else if (column.isTemporal()) {
             checkTime(value);
+            if (dialect == Dialect.MYSQL && column.typeName().matches("datetime|timestamp")) {
+                return MysqlInstant.of(this, value, type == null ? null : type.kind());
+            }
         }
         return value;
     }

@@ -17,7 +17,7 @@ final class SinkOffsets {
     private static final String OF_SINK = " WHERE connector = ? AND next_offset >= 0";
     private static final String OF_EARLIER_TOPIC =
             " WHERE connector = ? AND topic = ? AND topic_id <> ? AND next_offset >= 0";
-    private static final String OF_PARTITION = " WHERE connector = ? AND topic = ? AND part = ?";
+    static final String OF_PARTITION = " WHERE connector = ? AND topic = ? AND part = ?";
 
     private final JdbcSink sink;
     private final String id;

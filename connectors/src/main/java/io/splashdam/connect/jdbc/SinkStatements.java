@@ -28,6 +28,12 @@ final class SinkStatements {
     private final List<Integer> keys;
     private final boolean isKeyGiven;
     private final Set<String> withoutDefault;
+    private final Set<String> strictIdentities;
+    private final Set<String> generated;
+
+    /** The columns of MySQL that an insert may omit without harm if it becomes an update. */
+    private final Set<String> omittable;
+
     private final String overriding;
     private final RowStatement complete;
     private final RowStatement delete;
@@ -51,13 +57,22 @@ final class SinkStatements {
         this.keys = layout.keys();
         this.isKeyGiven = layout.isKeyGiven();
         this.withoutDefault = databaseTable.columnsWithoutDefault(connection);
+        this.strictIdentities = databaseTable.strictIdentities(connection);
+        this.generated = databaseTable.generatedColumns(connection);
+        this.omittable = databaseTable.omittableColumns(connection);
         // As with COPY, a row keeps the identity that it has.
-        this.overriding = databaseTable.hasStrictIdentity(connection) ? " OVERRIDING SYSTEM VALUE" : "";
+        this.overriding = strictIdentities.isEmpty() ? "" : " OVERRIDING SYSTEM VALUE";
         this.complete = write(IntStream.range(0, columns.size()).boxed().toList());
+        String start = "DELETE FROM " + databaseTable.sql() + " WHERE ";
         this.delete = new RowStatement(
-                "DELETE FROM " + databaseTable.sql() + whereKey(),
+                start + isKey(),
                 keys,
-                "DELETE FROM " + databaseTable.sql() + " WHERE 1 = 0");
+                null,
+                List.of(),
+                start + "1 = 0",
+                null,
+                null,
+                repeated(start, isKey(), " OR ", ""));
     }
 
     /**
@@ -105,30 +120,67 @@ final class SinkStatements {
         return keys.isEmpty();
     }
 
-    private RowStatement write(List<Integer> present) {
+    private RowStatement write(List<Integer> given) {
+        boolean isMysql = databaseTable.dialect() == Dialect.MYSQL;
+        List<Integer> present = without(generated, given);
         String start = " INTO " + databaseTable.sql() + " (" + names(present) + ")";
         String insert = "INSERT" + start + overriding;
-        String values = " VALUES (" + list(present, SinkColumn::parameter) + ")";
+        String row = "(" + list(present, SinkColumn::parameter) + ")";
+        String values = " VALUES " + row;
         String nothing = " SELECT " + names(present) + " FROM " + databaseTable.sql() + " WHERE 1 = 0";
         if (keys.isEmpty() || !present.containsAll(keys)) {
-            return new RowStatement(insert + values, present, null, List.of(), insert + nothing, null, copy(present));
+            return new RowStatement(
+                    insert + values,
+                    present,
+                    null,
+                    List.of(),
+                    isMysql ? emptyInMysql() : insert + nothing,
+                    null,
+                    copy(present),
+                    repeated(insert + " VALUES ", row, ", ", ""));
         }
         if (databaseTable.dialect() == Dialect.H2) {
             String merge = "MERGE" + start + " KEY (" + names(keys) + ")";
             return new RowStatement(merge + values, present, merge + nothing);
         }
-        List<Integer> others =
-                present.stream().filter(column -> !keys.contains(column)).toList();
-        String replace = databaseTable.dialect() == Dialect.MYSQL ? onDuplicateKey(others) : onConflict(others);
+        List<Integer> others = without(strictIdentities, present).stream()
+                .filter(column -> !keys.contains(column))
+                .toList();
+        String replace = isMysql ? onDuplicateKey(others) : onConflict(others);
         RowStatement update = update(present, null);
+        List<Integer> absent = IntStream.range(0, columns.size())
+                .filter(column -> !present.contains(column))
+                .boxed()
+                .toList();
         return new RowStatement(
                 insert + values + replace,
                 present,
-                present.size() < columns.size() ? update.sql() : null,
+                without(generated, absent).isEmpty() ? null : update.sql(),
                 update.parameters(),
-                insert + nothing + replace,
+                isMysql ? emptyInMysql() : insert + nothing + replace,
                 null,
-                copy(present));
+                copy(present),
+                without(omittable, absent).isEmpty() ? repeated(insert + " VALUES ", row, ", ", replace) : null);
+    }
+
+    /** Lists all columns, because MySQL refuses an insert that omits a required column even if it has no row. */
+    private String emptyInMysql() {
+        String all = names(
+                without(generated, IntStream.range(0, columns.size()).boxed().toList()));
+        return "INSERT INTO " + databaseTable.sql() + " (" + all + ") SELECT " + all + " FROM " + databaseTable.sql()
+                + " WHERE 1 = 0";
+    }
+
+    /** Removes the columns with some names, except for those of the key. */
+    private List<Integer> without(Set<String> names, List<Integer> indexes) {
+        return indexes.stream()
+                .filter(index -> keys.contains(index)
+                        || !names.contains(columns.get(index).column().name()))
+                .toList();
+    }
+
+    private @Nullable RepeatedSql repeated(String start, String row, String separator, String end) {
+        return databaseTable.dialect() == Dialect.MYSQL ? new RepeatedSql(start, row, separator, end) : null;
     }
 
     private @Nullable String copy(List<Integer> present) {
@@ -150,22 +202,23 @@ final class SinkStatements {
     }
 
     private RowStatement update(List<Integer> present, @Nullable String noRow) {
-        List<Integer> parameters = new ArrayList<>(present);
-        if (present.size() > keys.size()) {
+        List<Integer> parameters = new ArrayList<>(without(strictIdentities, without(generated, present)));
+        if (parameters.size() > keys.size()) {
             parameters.removeAll(keys);
         }
         String start = "UPDATE " + databaseTable.sql() + " SET ";
-        String sql = start + list(parameters, column -> column.quoted() + " = " + column.parameter()) + whereKey();
+        String sql =
+                start + list(parameters, column -> column.quoted() + " = " + column.parameter()) + " WHERE " + isKey();
         String empty = start + list(parameters, column -> column.quoted() + " = " + column.quoted()) + " WHERE 1 = 0";
         parameters.addAll(keys);
-        return new RowStatement(sql, parameters, null, List.of(), empty, noRow, null);
+        return new RowStatement(sql, parameters, null, List.of(), empty, noRow, null, null);
     }
 
-    private String whereKey() {
+    private String isKey() {
         return keys.stream()
                 .map(columns::get)
                 .map(key -> key.quoted() + " = " + key.parameter())
-                .collect(Collectors.joining(" AND ", " WHERE ", ""));
+                .collect(Collectors.joining(" AND "));
     }
 
     private String onConflict(List<Integer> others) {
@@ -175,11 +228,16 @@ final class SinkStatements {
                         : "UPDATE SET " + list(others, column -> column.quoted() + " = excluded." + column.quoted()));
     }
 
+    /** MySQL updates the row that conflicts in any unique index. The first assignment overflows if that row has another key. */
     private String onDuplicateKey(List<Integer> others) {
-        return " ON DUPLICATE KEY UPDATE "
-                + list(
-                        others.isEmpty() ? keys : others,
-                        column -> column.quoted() + " = VALUES(" + column.quoted() + ")");
+        String first = columns.get(keys.get(0)).quoted();
+        String isSameRow = keys.stream()
+                .map(key -> columns.get(key).quoted())
+                .map(key -> key + " = VALUES(" + key + ")")
+                .collect(Collectors.joining(" AND "));
+        return " ON DUPLICATE KEY UPDATE " + first + " = IF(" + MysqlWriter.MAX_NUMBER + " + ((" + isSameRow
+                + ") IS NOT TRUE), " + first + ", NULL)" + (others.isEmpty() ? "" : ", ")
+                + list(others, column -> column.quoted() + " = VALUES(" + column.quoted() + ")");
     }
 
     /** Returns the statement that deletes a row by its key. The table must have a key. */

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,15 +49,15 @@ final class SinkTable {
         this.sink = sink;
         this.found = table;
         this.layout = SinkLayout.of(sink, table, connection);
+        if (table.dialect() == Dialect.MYSQL && layout.isKeyGiven()) {
+            expectUniqueKey(connection);
+        }
         this.fields = new JsonRow(layout.fields());
         this.key = new RecordKey(keyFields(), table.columnNames(), layout.isKeyGiven());
         this.columnCount = table.columns().size();
         this.statements = new SinkStatements(table, layout, connection);
         this.writer = new TableWriter(
-                connection,
-                layout.columns(),
-                RowKeys.of(connection, table, layout.columns(), layout.keys()),
-                new PostgresCopy(connection, table));
+                connection, layout.columns(), RowKeys.of(connection, table, layout.columns(), layout.keys()), table);
         this.isIdempotent = layout.isKeyGiven() || (!layout.keys().isEmpty() && !table.canGenerateKey(connection));
     }
 
@@ -66,6 +67,20 @@ final class SinkTable {
         SinkTable sinkTable = table == null ? null : new SinkTable(sink, table, connection);
         connection.commit();
         return sinkTable;
+    }
+
+    /** The other databases refuse the statement for such a key, but MySQL would insert each row. */
+    private void expectUniqueKey(Connection connection) throws IOException, SQLException {
+        List<DatabaseColumn> keys = layout.keys().stream()
+                .map(index -> layout.columns().get(index).column())
+                .toList();
+        if (!found.hasUniqueIndex(
+                connection, keys.stream().map(DatabaseColumn::name).collect(Collectors.toSet()))) {
+            throw new IOException("key.columns=" + String.join(",", sink.keyColumns()) + ": table " + sink.table()
+                    + " has no primary key or unique index of these columns; add one with CREATE UNIQUE INDEX by_key ON "
+                    + found.sql()
+                    + keys.stream().map(DatabaseColumn::quoted).collect(Collectors.joining(", ", " (", ")")));
+        }
     }
 
     DatabaseTable found() {

@@ -64,6 +64,11 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
         } else if (column.type() == Types.REAL) {
             // The server prints only six digits of a float.
             return name + " + 0e0";
+        } else if (column.hasTimeZone()) {
+            // UNIX_TIMESTAMP returns the stored instant, which is also exact in the hour that a time zone repeats.
+            String seconds = "UNIX_TIMESTAMP(" + name + ")";
+            return "IF(" + seconds + " > 0, CONCAT(TIMESTAMP '1970-01-01 00:00:00' + INTERVAL " + seconds
+                    + " SECOND, 'Z'), CAST(" + name + " AS CHAR))";
         }
         // The drivers move times that do not exist in the local time zone, and refuse dates such as 0000-00-00.
         return column.isTemporal() || column.typeName().equals("year") ? "CAST(" + name + " AS CHAR)" : null;
@@ -163,7 +168,7 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
         return value == null ? null : value.toString();
     }
 
-    private boolean isNumber() {
+    boolean isNumber() {
         return NUMBERS.contains(column.type());
     }
 

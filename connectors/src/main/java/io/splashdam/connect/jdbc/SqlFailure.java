@@ -25,6 +25,9 @@ final class SqlFailure {
     /** SQLite's result codes READONLY, CORRUPT and NOTADB, which are permanent. */
     private static final Set<Integer> SQLITE_FATAL = Set.of(8, 11, 26);
 
+    /** MySQL's errors without an SQL state of their own: disk full, table full, lock wait timeout, and two for a read-only server. */
+    private static final Set<Integer> MYSQL_RETRIABLE = Set.of(1021, 1114, 1205, 1290, 1836);
+
     private SqlFailure() {}
 
     static IOException of(Database database, String what, SQLException failure) {
@@ -43,7 +46,9 @@ final class SqlFailure {
 
     private static boolean isRetriableState(SQLException failure) {
         String state = state(failure);
-        return failure instanceof SQLTransientException
+        // The driver of MariaDB reports truncated values and the errors of triggers as transient.
+        return (failure instanceof SQLTransientException && !state.matches("(01|21|45)..."))
+                || (state.equals("HY000") && MYSQL_RETRIABLE.contains(failure.getErrorCode()))
                 || failure instanceof SQLRecoverableException
                 || failure instanceof SQLNonTransientConnectionException
                 || state.startsWith("08")

@@ -5,6 +5,7 @@ import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.RowSink;
+import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.row.JsonRow;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class StagedReplacement implements ReplacingSink, RowSink {
         }
 
         @Override
-        public void beforeCommit(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException {
+        public void beforeRows(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException {
             replacement.offsets.expectNotTakenOver();
         }
     }
@@ -177,10 +178,12 @@ final class StagedReplacement implements ReplacingSink, RowSink {
             throws IOException, SQLException {
         session.commit();
         if (fresh == null) {
+            replacement.offsets.expectNotTakenOver();
             session.execute("DELETE FROM " + old.sql());
             return;
         }
         var copy = new RowCopy(fresh, old, addColumns(ownership.marker(), old, fresh));
+        replacement.offsets.expectNotTakenOver();
         boolean keepsValues =
                 !sink.keyColumns().isEmpty() && !old.columns().stream().allMatch(ownership::hasCreated);
         try {

@@ -131,8 +131,12 @@ final class TableCatalog {
     }
 
     private List<String> dependentsInInformationSchema() throws SQLException {
-        List<String> all = new ArrayList<>(views("SELECT table_name, view_definition FROM information_schema.views"
-                + " WHERE LOWER(table_schema) NOT IN ('sys', 'mysql', 'information_schema', 'pg_catalog')"));
+        String views = "SELECT table_name, view_definition FROM information_schema.views WHERE ";
+        // A view in another database of MySQL can read another table with the same name.
+        List<String> all = new ArrayList<>(
+                table.dialect() == Dialect.MYSQL
+                        ? views(views + "table_schema = ? OR INSTR(view_definition, ?)", schema, "`" + schema + "`.")
+                        : views(views + "LOWER(table_schema) NOT IN ('sys', 'information_schema', 'pg_catalog')"));
         all.addAll(ofTable("SELECT CONCAT('constraint ', constraint_name) FROM information_schema.table_constraints"
                 + OF_TABLE + " AND constraint_type <> 'PRIMARY KEY'"));
         all.addAll(ofTable("SELECT DISTINCT CONCAT('trigger ', trigger_name) FROM information_schema.triggers"
@@ -150,9 +154,9 @@ final class TableCatalog {
     }
 
     /** Searches the definitions of views for the name of the table, because these databases do not list what a view reads. */
-    private List<String> views(String query) throws SQLException {
+    private List<String> views(String query, Object... parameters) throws SQLException {
         Pattern word = Pattern.compile("(?i)(?<!\\w)" + Pattern.quote(name) + "(?!\\w)");
-        return session.rows(query).stream()
+        return session.rows(query, parameters).stream()
                 .filter(view -> word.matcher(view.get(1)).find())
                 .map(view -> "view " + view.get(0))
                 .toList();

@@ -108,7 +108,7 @@ final class TableChanges {
     private String describe(String sqlType) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet value = statement.executeQuery("SELECT CAST(NULL AS " + sqlType + ")")) {
-            return typeOf(DatabaseColumn.of(value.getMetaData(), 1, "\""));
+            return typeOf(DatabaseColumn.of(value.getMetaData(), 1, "\"", table.dialect()));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -205,8 +206,16 @@ final class TableOwnership {
                 : Optional.of("it has no primary key or unique constraint on " + sink.keyColumns());
     }
 
-    /** Lets the database plan an upsert. The other databases accept one without a constraint. */
+    /** Lets the database plan an upsert. MySQL accepts one without a constraint, and H2 needs none. */
     private boolean hasConstraintForKey(DatabaseTable existing) throws SQLException {
+        if (existing.dialect() == Dialect.MYSQL && !sink.keyColumns().isEmpty()) {
+            JsonRow keys = new JsonRow(sink.keyColumns());
+            return existing.hasUniqueIndex(
+                    session.connection(),
+                    existing.columnNames().stream()
+                            .filter(name -> keys.index(name) >= 0)
+                            .collect(Collectors.toSet()));
+        }
         boolean needsConstraint = existing.dialect() == Dialect.POSTGRESQL || existing.dialect() == Dialect.SQLITE;
         if (!needsConstraint || sink.keyColumns().isEmpty()) {
             return true;
@@ -216,7 +225,7 @@ final class TableOwnership {
                 .map(key -> existing.columns().get(columns.index(key)).quoted())
                 .toList();
         String names = String.join(", ", keys);
-        String overriding = existing.hasStrictIdentity(session.connection()) ? " OVERRIDING SYSTEM VALUE" : "";
+        String overriding = existing.strictIdentities(session.connection()).isEmpty() ? "" : " OVERRIDING SYSTEM VALUE";
         try {
             session.execute("EXPLAIN INSERT INTO " + existing.sql() + " (" + names + ")" + overriding + " SELECT "
                     + names + " FROM " + existing.sql() + " WHERE 1 = 0 ON CONFLICT (" + names + ") DO NOTHING");

@@ -49,6 +49,7 @@ final class TableReplacement {
 
     private void takeOver(SinkConnector.Context context) throws IOException, SQLException {
         offsets.create();
+        new Predecessors(sink, context.id(), session).await(context.partitions());
         for (TopicPartition partition : context.partitions()) {
             offsets.takeOver(partition, null);
         }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Writes rows into the sink's table within the open transaction. Owned by the thread of the connector's task. */
 final class TableWriter {
@@ -20,12 +21,14 @@ final class TableWriter {
     private final List<SinkColumn> columns;
     private final RowKeys keys;
     private final PostgresCopy copy;
+    private final @Nullable MysqlWriter mysql;
 
-    TableWriter(Connection connection, List<SinkColumn> columns, RowKeys keys, PostgresCopy copy) {
+    TableWriter(Connection connection, List<SinkColumn> columns, RowKeys keys, DatabaseTable table) {
         this.connection = connection;
         this.columns = List.copyOf(columns);
         this.keys = keys;
-        this.copy = copy;
+        this.copy = new PostgresCopy(connection, table);
+        this.mysql = table.dialect() == Dialect.MYSQL ? new MysqlWriter(connection, this.columns) : null;
     }
 
     /**
@@ -70,13 +73,18 @@ final class TableWriter {
     }
 
     private void writeBatch(RowStatement statement, List<RowChange> changes) throws SQLException {
+        if (mysql != null) {
+            mysql.write(statement, changes);
+            return;
+        }
         String update = statement.update();
         List<RowChange> left = changes;
         if (update != null) {
             int[] updated = execute(update, statement.updateParameters(), changes);
             left = new ArrayList<>();
             for (int i = 0; i < updated.length; i++) {
-                if (updated[i] == 0) {
+                // A negative count is unknown. Writing the row again does no harm.
+                if (updated[i] <= 0) {
                     left.add(changes.get(i));
                 }
             }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Decides who owns a table, and replaces its rows, in each database. */
 @ParameterizedClass
-@ValueSource(strings = {"postgresql", "sqlite", "h2"})
+@ValueSource(strings = {"postgresql", "sqlite", "h2", "mariadb", "mysql"})
 class TableReplacementIT {
     private static final String[] OLD = {"{'id':1,'n':11}", "{'id':2,'n':23}"};
     private static final String BY_HAND = "CREATE TABLE totals (id INT PRIMARY KEY, n INT CHECK (n > 0))";
@@ -50,6 +50,7 @@ class TableReplacementIT {
                 switch (product) {
                     case "postgresql" -> Postgres.shared().url() + "?user=splashdam&currentSchema=" + schema;
                     case "sqlite" -> "jdbc:sqlite:" + temp.resolve("out.db");
+                    case "mariadb", "mysql" -> Mysql.sharedMariaDb().newUrl(product);
                     default -> "jdbc:h2:mem:" + schema;
                 });
         connection = DriverManager.getConnection(database.url());
@@ -86,8 +87,19 @@ class TableReplacementIT {
         Tables.execute(connection, statements);
     }
 
+    private String dropIndex() {
+        return "DROP INDEX by_n" + (isMysql() ? " ON totals" : "");
+    }
+
+    private boolean isMysql() {
+        return product.matches("mariadb|mysql");
+    }
+
     private List<String> rows(String table) throws SQLException {
-        return Tables.rows(connection, "SELECT * FROM " + table + " ORDER BY 1");
+        // The decimals of MySQL have a fixed scale.
+        return Tables.rows(connection, "SELECT * FROM " + table + " ORDER BY 1").stream()
+                .map(row -> row.replace("." + "0".repeat(30), ""))
+                .toList();
     }
 
     private static void expect(ReplacedTable table, Kind kind, String... words) throws IOException {
@@ -163,9 +175,10 @@ class TableReplacementIT {
         assertThat(rows("shown")).containsExactly("2 22", "3 31");
         assertThat(rows("totals")).containsExactly("2 22 b", "3 31 null");
         assertThat(after.positions()).isEqualTo(Map.of(ZERO, 3L));
-        sql("DROP INDEX by_n");
-        try (var tables =
-                connection.getMetaData().getTables(null, connection.getSchema(), "%", new String[] {"TABLE"})) {
+        sql(dropIndex());
+        try (var tables = connection
+                .getMetaData()
+                .getTables(connection.getCatalog(), connection.getSchema(), "%", new String[] {"TABLE"})) {
             while (tables.next()) {
                 assertThat(tables.getString("TABLE_NAME")).doesNotContainIgnoringCase("splashdam_new");
             }
@@ -247,11 +260,17 @@ class TableReplacementIT {
         ReplacedTable retyped = creating().typed("id:int", "n:text");
         ReplacedTable rekeyed = ReplacedTable.of(sink().replacing("n").creatingTable());
         sql(VIEW, "CREATE INDEX by_n ON totals (n)");
-        expect(retyped, Kind.IMPOSSIBLE, "column n changes", "index by_n, view shown");
+        if (isMysql()) {
+            // Only the staging table shows a new type.
+            assertThatThrownBy(() -> retyped.replace("{'id':1,'n':'ten'}"))
+                    .hasMessageContainingAll("column n changes", "index by_n, view shown");
+        } else {
+            expect(retyped, Kind.IMPOSSIBLE, "column n changes", "index by_n, view shown");
+        }
         expect(rekeyed, Kind.IMPOSSIBLE, "the key changes");
         expect(creating().typed("id:int"), Kind.IMPOSSIBLE, "column n is removed");
-        sql("DROP VIEW shown", "DROP INDEX by_n");
-        expect(retyped, Kind.OWN, "created again");
+        sql("DROP VIEW shown", dropIndex());
+        expect(retyped, Kind.OWN, isMysql() ? "are replaced" : "created again");
 
         retyped.replace("{'id':1,'n':'ten'}");
         assertThat(rows("totals")).containsExactly("1 ten");
