@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the types of new columns (ADR 157). */
 final class ColumnTypes {
+    /** A column of SQLite whose texts sort in the order of time, because the sink writes UTC as {@code +00:00}. */
+    static final String SQLITE_INSTANT = "TIMESTAMPTZ TEXT";
+
     private static final String DAY = "\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])";
     private static final String TIME = DAY + "T\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?";
     private static final Pattern DATE = Pattern.compile(DAY);
@@ -85,10 +88,12 @@ final class ColumnTypes {
             case TIME -> isStandard ? "TIME" + digits : dialect == Dialect.MYSQL ? "TIME(6)" : text;
             case TIMESTAMP -> isStandard ? "TIMESTAMP" + digits : dialect == Dialect.MYSQL ? "DATETIME(6)" : text;
             case TIMESTAMPTZ ->
-                isStandard
-                        ? "TIMESTAMP" + digits + " WITH TIME ZONE"
-                        // The TIMESTAMP of MySQL ends in 2038.
-                        : dialect == Dialect.MYSQL ? "DATETIME(6)" : text;
+                switch (dialect) {
+                    // The TIMESTAMP of MySQL ends in 2038.
+                    case MYSQL -> "DATETIME(6)";
+                    case SQLITE -> SQLITE_INSTANT;
+                    default -> "TIMESTAMP" + digits + " WITH TIME ZONE";
+                };
             case UUID -> isStandard ? "UUID" : text;
             case JSON -> dialect == Dialect.POSTGRESQL ? "JSONB" : text;
         };

@@ -25,6 +25,7 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
 
     private static final Pattern HEX = Pattern.compile("\\\\x([0-9a-fA-F]{2})*+");
 
+    private static final Pattern UTC_TIME = Pattern.compile("^(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+)Z$");
     private static final Pattern SQLITE_REAL = Pattern.compile("real|floa|doub");
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d++(\\.\\d*+)?([eE][+-]?\\d{1,4})?");
@@ -114,6 +115,10 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             return null;
         }
         if (dialect == Dialect.SQLITE) {
+            if (column.typeName().equalsIgnoreCase(ColumnTypes.SQLITE_INSTANT)) {
+                // 10:00:00Z would sort after 10:00:00.250Z.
+                return UTC_TIME.matcher(value.toString()).replaceFirst("$1+00:00");
+            }
             return isText() ? value : forSqlite(value, type == null ? null : type.kind());
         }
         if (dialect == Dialect.POSTGRESQL) {

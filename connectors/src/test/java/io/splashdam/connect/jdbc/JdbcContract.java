@@ -525,6 +525,19 @@ abstract class JdbcContract {
     }
 
     @Test
+    void aCreatedTableSortsInstantsByTime() throws Exception {
+        Tables.execute(connection, "DROP TABLE IF EXISTS made");
+
+        Delivery.deliver(
+                JdbcSink.into(database(), "made").replacing("id").creatingTable(),
+                "{\"id\":1,\"at\":\"2027-01-02T10:00:00Z\"}",
+                "{\"id\":2,\"at\":\"2027-01-02T10:00:00.250Z\"}",
+                "{\"id\":3,\"at\":\"2027-01-02T10:00:00.250001Z\"}");
+
+        assertThat(Tables.rows(connection, "SELECT id FROM made ORDER BY at")).containsExactly("1", "2", "3");
+    }
+
+    @Test
     void aDroppedTableIsWrittenAgainFromTheBeginning() throws Exception {
         Tables.execute(connection, "DROP TABLE IF EXISTS made");
         JdbcSink sink =

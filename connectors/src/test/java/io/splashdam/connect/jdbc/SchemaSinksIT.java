@@ -139,9 +139,9 @@ class SchemaSinksIT {
             assertThat(DatabaseTable.find(database, connection, "created").columns())
                     .extracting(DatabaseColumn::typeName)
                     .containsExactly((product.equals("postgres")
-                                    ? "int8 numeric timestamptz date timestamp bytea"
-                                    : "bigint text text text text blob")
-                            .split(" "));
+                                    ? "int8,numeric,timestamptz,date,timestamp,bytea"
+                                    : "bigint,text,timestamptz text,text,text,blob")
+                            .split(","));
             assertThat(Tables.rows(connection, "SELECT price, due, length(data) FROM created"))
                     .containsExactly("12345678901234567890.1234 1969-12-31 2");
         }
