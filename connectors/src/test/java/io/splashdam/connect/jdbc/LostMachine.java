@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,10 +42,10 @@ final class LostMachine {
             command.add(url);
             Process child = new ProcessBuilder(command)
                     .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {
                 await().atMost(Duration.ofMinutes(1))
+                        .failFast(() -> expectAlive(child))
                         .until(() -> !Tables.rows(connection, waiting).isEmpty());
                 assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + child.pid())
                                 .start()
@@ -59,6 +60,12 @@ final class LostMachine {
             } finally {
                 child.destroyForcibly().waitFor();
             }
+        }
+    }
+
+    private static void expectAlive(Process child) throws IOException {
+        if (!child.isAlive()) {
+            throw new AssertionError(new String(child.getInputStream().readAllBytes(), UTF_8));
         }
     }
 }

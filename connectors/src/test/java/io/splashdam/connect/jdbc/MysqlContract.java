@@ -334,7 +334,7 @@ abstract class MysqlContract {
     @Tag("scaled")
     void theSuccessorOfAStoppedProcessWrites() throws Exception {
         LostMachine.check(
-                database.url(), "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'INSERT INTO `lost`%'");
+                database.url(), "SHOW STATUS WHERE Variable_name = 'Innodb_row_lock_current_waits' AND Value > 0");
     }
 
     @Test
