@@ -41,7 +41,7 @@ final class LostMachine {
             List<String> command = JavaCommand.of(LostMachine.class);
             command.add(url);
             Process child = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {
                 await().atMost(Duration.ofMinutes(1))
@@ -65,7 +65,7 @@ final class LostMachine {
 
     private static void expectAlive(Process child) throws IOException {
         if (!child.isAlive()) {
-            throw new AssertionError(new String(child.getInputStream().readAllBytes(), UTF_8));
+            throw new AssertionError(new String(child.getErrorStream().readAllBytes(), UTF_8));
         }
     }
 }

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.UUID;
@@ -36,7 +38,7 @@ final class Mysql implements AutoCloseable {
         }
         server = run(program, program.equals(MYSQL) ? "--mysqlx=OFF" : "--skip-grant-tables");
         await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> {
-            DriverManager.getConnection(url("mariadb", "first")).close();
+            DriverManager.getConnection(url("mariadb", "")).close();
             return true;
         });
     }
@@ -78,13 +80,17 @@ final class Mysql implements AutoCloseable {
     }
 
     /** Returns the URL of a new, empty database for the driver {@code mariadb} or {@code mysql}. */
-    String newUrl(String driver) {
-        return url(driver, "d" + UUID.randomUUID().toString().replace("-", ""));
+    String newUrl(String driver) throws SQLException {
+        String database = "d" + UUID.randomUUID().toString().replace("-", "");
+        try (Connection connection = DriverManager.getConnection(url(driver, ""))) {
+            Tables.execute(connection, "CREATE DATABASE " + database);
+        }
+        return url(driver, database);
     }
 
     private String url(String driver, String database) {
         return "jdbc:" + driver + "://127.0.0.1:" + port + "/" + database
-                + "?user=root&createDatabaseIfNotExist=true&allowPublicKeyRetrieval=true&sslMode="
+                + "?user=root&allowPublicKeyRetrieval=true&sslMode="
                 + (driver.equals("mysql") ? "DISABLED" : "disable");
     }
 
