@@ -4,11 +4,15 @@ import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.row.JsonRow.Literal;
 import io.splashdam.pipeline.row.JsonRow.Nested;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the types of new columns (ADR 157). */
 final class ColumnTypes {
+    /** A column of SQLite whose texts sort in the order of time, because the sink writes UTC as {@code +00:00}. */
+    static final String SQLITE_INSTANT = "TIMESTAMPTZ TEXT";
+
     private static final String DAY = "\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])";
     private static final String TIME = DAY + "T\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?";
     private static final Pattern DATE = Pattern.compile(DAY);
@@ -83,7 +87,13 @@ final class ColumnTypes {
             case DATE -> dialect == Dialect.SQLITE ? text : "DATE";
             case TIME -> isStandard ? "TIME" + digits : dialect == Dialect.MYSQL ? "TIME(6)" : text;
             case TIMESTAMP -> isStandard ? "TIMESTAMP" + digits : dialect == Dialect.MYSQL ? "DATETIME(6)" : text;
-            case TIMESTAMPTZ -> isStandard ? "TIMESTAMP" + digits + " WITH TIME ZONE" : text;
+            case TIMESTAMPTZ ->
+                switch (dialect) {
+                    // The TIMESTAMP of MySQL ends in 2038.
+                    case MYSQL -> "DATETIME(6)";
+                    case SQLITE -> SQLITE_INSTANT;
+                    default -> "TIMESTAMP" + digits + " WITH TIME ZONE";
+                };
             case UUID -> isStandard ? "UUID" : text;
             case JSON -> dialect == Dialect.POSTGRESQL ? "JSONB" : text;
         };
