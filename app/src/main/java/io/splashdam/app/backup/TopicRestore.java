@@ -47,8 +47,13 @@ import org.jspecify.annotations.Nullable;
 final class TopicRestore implements AutoCloseable {
     private static final int MAX_REQUEST_BYTES = 32 << 20;
 
-    /** Replace the topic's own settings during the copy, so that all records are accepted with their timestamps, and stay. */
+    /**
+     * Replace the topic's own settings during the copy, so that all records are accepted with their timestamps, and stay. A record
+     * may have fitted only with another compression, or before the topic's limit was lowered.
+     */
     private static final Map<String, String> WHILE_COPYING = Map.of(
+            "max.message.bytes",
+            String.valueOf(MAX_REQUEST_BYTES),
             "message.timestamp.type",
             "CreateTime",
             "message.timestamp.before.max.ms",

@@ -29,11 +29,15 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
@@ -114,6 +118,27 @@ class RemoteBackupIT {
         succeed("restore -b @ --topic t --as copy ~/1");
 
         assertThat(read(source, "copy")).containsExactly("a", "b", "future");
+    }
+
+    @Test
+    void recordThatFitsOnlyWithZstdIsRestored() {
+        // With lz4, random hexadecimal digits keep their size.
+        byte[] random = new byte[750_000];
+        new Random(1).nextBytes(random);
+        String large = HexFormat.of().formatHex(random);
+        Map<String, Object> config =
+                Map.of("bootstrap.servers", bootstrap, "compression.type", "zstd", "max.request.size", 2 << 20);
+        try (var producer = new KafkaProducer<>(config, TEXT.serializer(), TEXT.serializer())) {
+            assertThat(producer.send(new ProducerRecord<>("t", "key", large))).succeedsWithin(Duration.ofMinutes(1));
+        }
+        succeed("backup -b @ ~/1");
+
+        succeed("restore -b @ --topic t --as copy ~/1");
+
+        assertThat(read(source, "copy")).containsExactly("a", "b", large);
+        assertThat(succeed("topics -b @ --describe --topic copy"))
+                .contains("retention.ms")
+                .doesNotContain("max.message.bytes");
     }
 
     @Test
