@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows a log file: {@code LogFiles.of(Path.of("access.log"))}. Each line is read once, also when the file is rotated or truncated
- * while the source runs, is paused or stopped. The limitations are listed in {@code docs/reference/connectors.md}. A rewritten file
+ * while the source runs, is paused or stopped. The limitations are listed in {@code docs/reference/connectors/source-log.md}. A rewritten file
  * is read again from its beginning, which the summary of a pipeline reports. Use {@link DataFiles} for data that may be edited.
  *
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
