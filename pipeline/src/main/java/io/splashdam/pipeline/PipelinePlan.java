@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param recalculation what has changed, and what a recalculation would do
  * @param isRecalculatedAtStart true if the next run to the end recalculates by itself
  * @param storage the input that the pipeline keeps
+ * @param skips the records that users have allowed to be skipped
  * @param refusal what a start would throw, or null if it would succeed
  */
 public record PipelinePlan(
@@ -20,6 +21,7 @@ public record PipelinePlan(
         Recalculation recalculation,
         boolean isRecalculatedAtStart,
         Storage storage,
+        List<Skip> skips,
         @Nullable RuntimeException refusal) {
     /**
      * Describes how the application with the id {@code application} runs.
@@ -62,6 +64,14 @@ public record PipelinePlan(
      */
     public record State(
             String application, String name, String state, String outcome, boolean conflict, String problem) {}
+
+    /**
+     * Describes a record that becomes a dead letter whenever it fails.
+     *
+     * @param part the application or connector, such as {@code sink.totals}
+     * @param error the error with which the skip was allowed. It names the place that the record had then
+     */
+    public record Skip(String part, String error) {}
 
     /**
      * Describes the input that the log keeps.

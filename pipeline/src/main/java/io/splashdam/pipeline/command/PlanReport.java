@@ -14,6 +14,8 @@ import java.util.Locale;
 
 /** Prints the result of {@code plan}. */
 public record PlanReport(PrintStream out, boolean isJson) {
+    private static final int MAX_SHOWN_SKIPS = 10;
+
     private record Tasks(
             String application,
             int maxInstances,
@@ -39,7 +41,8 @@ public record PlanReport(PrintStream out, boolean isJson) {
             Recalculation recalculation,
             List<Tasks> applications,
             List<PipelinePlan.State> states,
-            PipelinePlan.Storage storage) {
+            PipelinePlan.Storage storage,
+            List<PipelinePlan.Skip> skips) {
         Document(PipelinePlan plan) {
             this(
                     plan.answer(),
@@ -48,7 +51,8 @@ public record PlanReport(PrintStream out, boolean isJson) {
                     plan.recalculation(),
                     plan.applications().stream().map(Tasks::new).toList(),
                     plan.states(),
-                    plan.storage());
+                    plan.storage(),
+                    plan.skips());
         }
     }
 
@@ -63,6 +67,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
             plan.applications().forEach(each -> out.println(each.text()));
             printStates(plan);
             printStorage(plan);
+            printSkips(plan.skips());
         }
         if (plan.refusal() != null) {
             throw plan.refusal();
@@ -120,6 +125,21 @@ public record PlanReport(PrintStream out, boolean isJson) {
                 + " reads about " + Words.count(replayed.records(), "record")
                 + (replayed.bytes() < 0 ? "" : " (" + Words.bytes(replayed.bytes()) + ")") + " from the log.");
         storage.findings().forEach(each -> out.println(each + "."));
+    }
+
+    private void printSkips(List<PipelinePlan.Skip> skips) {
+        if (skips.isEmpty()) {
+            return;
+        }
+        out.println(Words.count(skips.size(), "record") + " may be skipped:");
+        // Whoever can write a record chooses a part of its error.
+        skips.stream()
+                .limit(MAX_SHOWN_SKIPS)
+                .forEach(skip ->
+                        out.println("  " + skip.part() + ": " + skip.error().replaceAll("\\p{Cntrl}", " ")));
+        if (skips.size() > MAX_SHOWN_SKIPS) {
+            out.println("  -o json lists all");
+        }
     }
 
     private static String bytes(long bytes) {

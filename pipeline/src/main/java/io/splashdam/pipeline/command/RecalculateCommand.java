@@ -22,6 +22,9 @@ public final class RecalculateCommand extends BatchCommand {
     private RecalculateFlags flags = new RecalculateFlags();
 
     @Mixin
+    private SkipOptions skip = new SkipOptions();
+
+    @Mixin
     private LogOptions log = new LogOptions();
 
     @Mixin
@@ -33,7 +36,7 @@ public final class RecalculateCommand extends BatchCommand {
 
     @Override
     PipelineDefinition definition() {
-        return define(log, Map.of());
+        return define(log, skip.addTo(Map.of()));
     }
 
     @Override

@@ -28,6 +28,9 @@ public final class RunCommand extends BatchCommand {
     private LookOptions look = new LookOptions();
 
     @Mixin
+    private SkipOptions skip = new SkipOptions();
+
+    @Mixin
     private LogOptions log = new LogOptions();
 
     @Mixin
@@ -43,6 +46,7 @@ public final class RunCommand extends BatchCommand {
                 "",
                 "--close-windows -o json",
                 "--look filter",
+                "--skip 'orders.csv line 17'",
                 "--bootstrap broker:9092 --set num.stream.threads=4");
     }
 
@@ -52,7 +56,7 @@ public final class RunCommand extends BatchCommand {
         if (isBackfill) {
             options.put("backfill", "true");
         }
-        return define(log, options);
+        return define(log, skip.addTo(options));
     }
 
     @Override

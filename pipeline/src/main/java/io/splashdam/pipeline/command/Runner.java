@@ -161,6 +161,10 @@ final class Runner {
                 return runAndClose(goal, beforeStart);
             } catch (PipelineException e) {
                 reported = e.getCause();
+                if (e.reason() == Reason.FAILED && run.instance().paused().hasFailedRecord()) {
+                    String what = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
+                    throw new PipelineException(Reason.FAILED, what + ". " + SkipOptions.REMEDY, reported);
+                }
                 throw e;
             } finally {
                 run.instance().logOtherFailures(reported);

@@ -25,6 +25,9 @@ public final class ServeCommand extends PipelineCommand {
     private LookOptions look = new LookOptions();
 
     @Mixin
+    private SkipOptions skip = new SkipOptions();
+
+    @Mixin
     private LogOptions log = new LogOptions();
 
     @Mixin
@@ -44,7 +47,7 @@ public final class ServeCommand extends PipelineCommand {
         if (!recalculates && !flags.isEmpty()) {
             throw usage("the options of a recalculation require --recalculate");
         }
-        var runner = new Runner(define(log, servers.keys()), origin::addServiceTo);
+        var runner = new Runner(define(log, skip.addTo(servers.keys())), origin::addServiceTo);
         var report = new RunReport(terminal, false, true, look.printer(terminal, false));
         if (recalculates) {
             runner.recalculate(flags, Goal.SERVICE, report);

@@ -41,6 +41,7 @@ import org.slf4j.LoggerFactory;
  * @param broker the settings of the embedded broker, without the prefix {@code broker.}
  * @param recalculation the keys about recalculations and the versions of code
  * @param keepInput for how long input is kept; null without a limit
+ * @param skip records whose errors contain this text become dead letters; null for none
  * @param worker the keys for the worker of Kafka Connect: {@code plugins}, {@code connect} and {@code connect.*}
  */
 public record PipelineSettings(
@@ -58,8 +59,10 @@ public record PipelineSettings(
         Map<String, String> broker,
         RecalculationKeys recalculation,
         @Nullable Duration keepInput,
+        @Nullable String skip,
         Map<String, String> worker) {
     public static final String KEEP_INPUT = "keep.input";
+    public static final String SKIP = "skip";
 
     private static final Logger log = LoggerFactory.getLogger(PipelineSettings.class);
     private static final Pattern CLIENT_KEY =
@@ -69,7 +72,7 @@ public record PipelineSettings(
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{env:(\\w+)}");
     private static final Pattern FILE_PLACEHOLDER = Pattern.compile("\\$\\{(?:file|directory):[^}]*:([^}:]+)}");
     private static final Set<String> OPTIONS =
-            Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http", "console", "schemas");
+            Set.of("app", "classpath", "embedded", "bootstrap", "listen", "http", "console", "schemas", SKIP);
 
     /**
      * Sorts and validates the keys.
@@ -104,6 +107,10 @@ public record PipelineSettings(
         Map<String, String> topics = take(left, TopicKeys::isDeclaration);
         RecalculationKeys recalculation = RecalculationKeys.take(left);
         String keepInput = left.remove(KEEP_INPUT);
+        String skip = left.remove(SKIP);
+        if (skip != null && skip.isBlank()) {
+            throw usage(SKIP + " is empty; expected a part of an error, such as \"orders.csv line 17\"");
+        }
         Map<String, String> broker = broker(take(left, key -> key.startsWith("broker.")));
         String console = console(left.remove("console"), embedded == null ? Map.of() : broker, http);
         String schemas = left.remove("schemas");
@@ -138,6 +145,7 @@ public record PipelineSettings(
                 broker,
                 recalculation,
                 keepInput == null ? null : keptTime(keepInput.strip()),
+                skip,
                 worker);
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.pause;
 import io.splashdam.broker.console.PauseControl;
 import io.splashdam.broker.console.PauseReport;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.records.PipelineRecords;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,6 +41,10 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
 
     private final String pipelineId;
     private final SkipLog skips;
+
+    /** Finds the text of the key {@code skip} in an error. */
+    private final @Nullable Pattern skippedErrors;
+
     private final InstantSource clock;
     private final Map<String, SupervisedPart> connectors = new ConcurrentHashMap<>();
     private final Map<String, Pause> pauses = new TreeMap<>();
@@ -46,6 +52,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     private final Thread checker;
     private volatile boolean isService;
     private volatile boolean isOpen;
+    private volatile boolean hasFailedRecord;
 
     /** Owned by the thread. */
     private Check lastCheck = new Check(List.of(), -1);
@@ -53,12 +60,20 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     /** Holds the pauses that have been compared with a {@linkplain SkipLog#version version} of the skips. */
     private record Check(List<Pause> pauses, long version) {}
 
-    public PausedParts(String pipelineId, LogClient logClient, InstantSource clock) {
+    /** @param skip the text in the errors of the records that are skipped, or null */
+    public PausedParts(String pipelineId, LogClient logClient, @Nullable String skip, InstantSource clock) {
         this.pipelineId = pipelineId;
         this.skips = new SkipLog(logClient, new PipelineRecords(logClient, pipelineId));
+        this.skippedErrors = skip == null ? null : asWholeWords(skip.strip());
         this.clock = clock;
         this.checker = new Thread(this::checkUntilClosed, pipelineId + "-paused-parts");
         checker.setDaemon(true);
+    }
+
+    /** The text {@code line 17} must not find line 170. */
+    private static Pattern asWholeWords(String text) {
+        String boundary = "(?:(?<!\\w)|(?!\\w))";
+        return Pattern.compile(boundary + Pattern.quote(text) + boundary);
     }
 
     /** Declares whether a user can resume failed parts. Must be called before the parts are added, and may be revoked. */
@@ -97,7 +112,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     // ---------------------------------------------------------------- called by the threads of the parts
 
     private boolean onFailure(SupervisedPart part, Throwable failure, @Nullable FailedRecord record) {
-        if (record != null && isAllowed(part, record)) {
+        if (record != null && isAllowed(part, record, describe(failure))) {
             part.allowSkip(record);
             return true;
         }
@@ -122,14 +137,21 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         return (isError ? failure.toString() : failure.getMessage()) + line;
     }
 
-    /** If the log cannot be read, the part pauses, and the decision is found later. */
-    private boolean isAllowed(SupervisedPart part, FailedRecord record) {
+    /** If the log cannot be used, the part pauses, and the decision is found later. */
+    private boolean isAllowed(SupervisedPart part, FailedRecord record, String error) {
         try {
-            return skips.allows(part, record);
+            if (skippedErrors != null && skippedErrors.matcher(error).find()) {
+                skips.allow(part, record, error);
+                return true;
+            }
+            if (skips.allows(part, record)) {
+                return true;
+            }
         } catch (RuntimeException e) {
-            log.debug("The skips of {} cannot be read", part.name(), e);
-            return false;
+            log.debug("The skips of {} cannot be used", part.name(), e);
         }
+        hasFailedRecord = true;
+        return false;
     }
 
     @Override
@@ -138,9 +160,9 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     }
 
     @Override
-    public @Nullable String deadLetterTopic(String connector, FailedRecord record) {
+    public @Nullable String deadLetterTopic(String connector, FailedRecord record, String error) {
         SupervisedPart part = connectors.get(connector);
-        return part != null && isAllowed(part, record) ? part.deadLetterTopic() : null;
+        return part != null && isAllowed(part, record, error) ? part.deadLetterTopic() : null;
     }
 
     @Override
@@ -192,6 +214,16 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         return pauses.values().stream().map(pause -> pause.report(pipelineId)).toList();
     }
 
+    /** Returns true if a record has failed that a user could have allowed to be skipped. */
+    public boolean hasFailedRecord() {
+        return hasFailedRecord;
+    }
+
+    /** Returns the skips that users have allowed, also in other processes. */
+    public List<PipelinePlan.Skip> skips() {
+        return skips.all();
+    }
+
     /** Returns the failure of the first part that waits for a user, or null. */
     public synchronized @Nullable PipelineException failure() {
         return pauses.values().stream()
@@ -220,7 +252,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         if (pause == null || record == null || !pause.recordName().equals(recordName)) {
             return false;
         }
-        skips.allow(pause.part(), record);
+        skips.allow(pause.part(), record, pause.cause());
         resumeWithout(pause.part(), record);
         return true;
     }

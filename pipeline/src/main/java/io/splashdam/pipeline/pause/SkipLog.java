@@ -1,26 +1,39 @@
 package io.splashdam.pipeline.pause;
 
+import io.splashdam.pipeline.PipelinePlan.Skip;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
+import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.FailedRecord;
+import io.splashdam.streams.engine.time.LineHeader;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Stores which records users have allowed to be skipped. A decision holds for all processes of the pipeline, after a crash, and
  * whenever the record is read again. Thread-safe.
  */
 record SkipLog(LogClient logClient, PipelineRecords records) {
-    /** Named {@code PART/TOPIC_ID/RECORD}. */
+    /** Named {@code PART/RECORD}. */
     private static final RecordType<Skip> SKIP = RecordType.of("skip", Skip.class);
 
-    /** Records when a user has allowed the skip. */
-    private record Skip(long timeMs) {}
+    private static final Pattern LINE_NUMBER = Pattern.compile(" (line|row) \\d+(?=$| \\(checksum \\w{2,}\\)$)");
+    private static final int MAX_ERROR_CHARS = 500;
 
     /** Stores a decision, after it has created the topic for the dead letter. */
-    void allow(SupervisedPart part, FailedRecord record) {
+    void allow(SupervisedPart part, FailedRecord record, String error) {
         createTopic(part);
-        records.put(SKIP, name(part, record), new Skip(System.currentTimeMillis()));
+        String shown = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS));
+        records.put(SKIP, name(part, record), new Skip(part.name(), shown));
+    }
+
+    List<Skip> all() {
+        return List.copyOf(records.read().all(SKIP).values());
     }
 
     /** Returns true if there is a decision for the record. The topic for the dead letter then exists. */
@@ -41,9 +54,37 @@ record SkipLog(LogClient logClient, PipelineRecords records) {
         logClient.createTopicIfAbsent(part.deadLetterTopic(), 1, LogClient.forEventTimes(Map.of()));
     }
 
-    /** A topic that has been created again has other records at the same offsets. */
+    /**
+     * Names a line of a file by the file and its content, because an edit moves the other lines, and a recalculation gives them new
+     * offsets. Any other record is named by its position. A topic that has been created again has other records at the same offsets.
+     */
     private String name(SupervisedPart part, FailedRecord record) {
-        String topicId = record.topic().isEmpty() ? "" : logClient.topicId(record.topic());
-        return part.name() + "/" + topicId + "/" + record;
+        if (record.topic().isEmpty()) {
+            return part.name() + "/" + withoutLineNumber(record.toString());
+        }
+        return part.name() + "/" + line(record).orElseGet(() -> logClient.topicId(record.topic()) + "/" + record);
+    }
+
+    /** Reads a record from its topic, and returns its name if it is a line of a file. */
+    private Optional<String> line(FailedRecord record) {
+        if (!record.detail().isEmpty()) {
+            return Optional.empty();
+        }
+        List<Long> ends = new ArrayList<>(Collections.nCopies(record.partition(), 0L));
+        ends.add(record.offset() + 1);
+        List<String> names = new ArrayList<>();
+        new TopicScan(logClient, record.topic()).read(any -> record.offset(), ends, (partition, offset, row) -> {
+            String line = LineHeader.describe(LineHeader.find(row.headers()));
+            if (line != null) {
+                String place = record.topic() + "/" + withoutLineNumber(line);
+                names.add(FailedRecord.at(place, row.value().copyOfBytes()).toString());
+            }
+        });
+        return names.stream().findFirst();
+    }
+
+    /** A place keeps its number if there is no content to tell it from other lines. */
+    private static String withoutLineNumber(String place) {
+        return LINE_NUMBER.matcher(place).replaceFirst("");
     }
 }

@@ -92,12 +92,12 @@ final class Reviewer implements AutoCloseable {
         if (isAutomatic) {
             // The present state is about to be deleted, so it says nothing about the start.
             PipelineException refusal = onChange.obstacles().isEmpty() ? null : Refusals.impossible(onChange, Set.of());
-            return new PipelinePlan(List.of(), List.of(), shown, refusal == null, Storage.NONE, refusal);
+            return new PipelinePlan(List.of(), List.of(), shown, refusal == null, Storage.NONE, List.of(), refusal);
         }
         PipelinePlan start = new StartChecks(instance).plan();
         RuntimeException refusal =
                 start.refusal() == null && review.isBlocked() ? Refusals.blocked(review, false) : start.refusal();
-        return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, refusal);
+        return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, List.of(), refusal);
     }
 
     /** Returns true if a run to the end has to recalculate even without {@code recalculate.on.change}. Skips the checks of a start. */

@@ -115,7 +115,8 @@ public final class PipelineInstance implements AutoCloseable {
                 ? parts.applications().get(0).config().originals()
                 : clientSettings;
         this.connectors = new ConnectRunner(parts.id(), limitedLog(), registry);
-        this.paused = new PausedParts(parts.id(), logClient, InstantSource.system());
+        this.paused =
+                new PausedParts(parts.id(), logClient, definition.settings().skip(), InstantSource.system());
         connectors.onChange(signals::onChange);
         apps.forEach(app -> app.describeInput(this::isInputComplete, paused::isService));
     }

@@ -29,9 +29,10 @@ final class PlanPreview {
         try {
             throwConflicts(parts, previews, Remedy.RECALCULATE);
             previews.forEach(StartPreview::verify);
-            return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, null);
+            return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, List.of(), null);
         } catch (StreamsException e) {
-            return new PipelinePlan(tasks, states, Recalculation.NONE, false, Storage.NONE, Failures.convert(e));
+            return new PipelinePlan(
+                    tasks, states, Recalculation.NONE, false, Storage.NONE, List.of(), Failures.convert(e));
         }
     }
 

@@ -56,7 +56,7 @@ public final class StartChecks {
         return PlanPreview.of(instance, previews());
     }
 
-    /** Adds the kept input, and the refusal for the targets of another log, to a plan. */
+    /** Adds the kept input, the skips, and the refusal for the targets of another log, to a plan. */
     public PipelinePlan complete(PipelinePlan plan) {
         Optional<PipelineException> refusal = instance.targetOwner().refusal(parts.sinks());
         Recalculation recalculation = refusal.isPresent() ? Recalculation.NONE : plan.recalculation();
@@ -66,6 +66,7 @@ public final class StartChecks {
                 recalculation,
                 plan.isRecalculatedAtStart() && refusal.isEmpty(),
                 new InputReport(parts, keptInput(), logClient).describe(recalculation, System.currentTimeMillis()),
+                instance.paused().skips(),
                 refusal.isPresent() ? refusal.get() : plan.refusal());
     }
 

@@ -19,7 +19,7 @@ public interface ConnectorSupervisor {
     }
 
     /** Returns the existing topic to which a user has allowed a bad record to be moved, or null. */
-    default @Nullable String deadLetterTopic(String connector, FailedRecord record) {
+    default @Nullable String deadLetterTopic(String connector, FailedRecord record, String error) {
         return null;
     }
 

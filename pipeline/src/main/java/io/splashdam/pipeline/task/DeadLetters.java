@@ -107,7 +107,7 @@ final class DeadLetters {
             }
             return settings.deadLetterTopic();
         }
-        String allowed = supervisor.get().deadLetterTopic(connector, record);
+        String allowed = supervisor.get().deadLetterTopic(connector, record, place + ": " + reason);
         if (allowed == null) {
             throw new BadRecordException(
                     record,

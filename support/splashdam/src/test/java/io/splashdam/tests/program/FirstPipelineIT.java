@@ -84,6 +84,36 @@ class FirstPipelineIT {
     }
 
     @Test
+    void runSkipsOneLineOrOneCauseAndRemembersItAfterAnEdit() throws Exception {
+        program.appendOrder("s1,2026-03-03T08:00:00Z,1,too many fields");
+        for (int minute = 10; minute < 50; minute++) {
+            program.appendOrder("s1,2026-03-03T08:" + minute + ":00Z,NA");
+        }
+        program.appendOrder("s1,2026-03-03T09:00:00Z,40");
+        List<String> rows = List.of(ROWS.get(0), ROWS.get(1), "2026-03-03|Oslo|340");
+
+        assertThat(program.run().err()).contains("orders.csv line 6", "--skip TEXT");
+        assertThat(program.run("--skip", "orders.csv line 6").err()).contains("NA", "--skip TEXT");
+        assertThat(program.run("--skip", "orders.csv line 1").exitCode()).isEqualTo(1);
+        Run skipping = program.run("--skip", "NA");
+        assertThat(skipping.exitCode()).as(skipping.err()).isZero();
+        assertThat(skipping.out()).contains("records=40 cause=dead_letter");
+        assertThat(program.rows()).isEqualTo(rows);
+        assertThat(program.run("plan").out()).contains("41 records may be skipped", "source.orders: orders.csv line 6");
+
+        program.correctOrders(",500\n", ",500\ns2,2026-03-02T12:00:00Z,50\n");
+        program.correctOrders("08:10:00Z,NA", "08:10:00Z,2");
+        Run edited = program.run();
+        assertThat(edited.exitCode()).as(edited.err()).isZero();
+        assertThat(program.rows()).containsExactly("2026-03-02|Bergen|550", ROWS.get(1), "2026-03-03|Oslo|342");
+
+        program.appendOrder("s1,2026-03-04T08:00:00Z,NA");
+        assertThat(program.run().exitCode())
+                .as("a new line needs a new decision")
+                .isEqualTo(1);
+    }
+
+    @Test
     void tableFollowsEditsOfTheFileAndOfTheFormula() throws Exception {
         program.appendOrder("s1,2026-03-03T08:00:00Z,3x");
         assertThat(program.run().exitCode()).isEqualTo(1);
