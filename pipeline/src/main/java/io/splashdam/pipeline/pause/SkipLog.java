@@ -77,7 +77,7 @@ record SkipLog(LogClient logClient, PipelineRecords records) {
             String line = LineHeader.describe(LineHeader.find(row.headers()));
             if (line != null) {
                 String place = record.topic() + "/" + withoutLineNumber(line);
-                names.add(FailedRecord.at(place, row.value().copyOfBytes()).toString());
+                names.add(FailedRecord.at(place, row.valueBytes()).toString());
             }
         });
         return names.stream().findFirst();
