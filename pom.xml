@@ -40,6 +40,7 @@
     <module>pipeline</module>
     <module>connectors</module>
     <module>connectors/parquet</module>
+    <module>connectors/s3</module>
     <module>connectors/worker</module>
     <module>connectors/installer</module>
     <module>console</module>
@@ -150,6 +151,9 @@
     <json.schema.validator.version>2.0.8</json.schema.validator.version>
     <parquet.version>1.18.2</parquet.version>
     <hadoop.version>3.5.0</hadoop.version>
+    <aws.version>2.59.7</aws.version>
+    <!-- The tests need the jar with all dependencies. -->
+    <s3proxy.version>4.1.0</s3proxy.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <zstd.version>1.6.0-3</zstd.version>
     <lz4.version>1.17.1</lz4.version>
@@ -257,6 +261,7 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-pipeline</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-parquet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId><version>${project.version}</version></dependency>

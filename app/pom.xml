@@ -24,6 +24,7 @@
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-console</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-http-client</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-s3</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-perf</artifactId></dependency>
     <!-- Listeners encrypt with BoringSSL on these platforms, and with the JDK elsewhere. -->
@@ -43,6 +44,7 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-s3</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.apache.avro</groupId><artifactId>avro-compiler</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

@@ -34,7 +34,7 @@
     <fileSet>
       <directory>${project.basedir}/../..</directory><outputDirectory>/</outputDirectory>
       <includes>
-        <include>app</include><include>connectors</include><include>connectors/parquet</include><include>console</include><include>pipeline</include><include>support</include><include>support/http-client</include><include>support/shell</include><include>support/splashdam</include><include>log-broker</include><include>perf</include><include>samples</include>
+        <include>app</include><include>connectors</include><include>connectors/parquet</include><include>connectors/s3</include><include>console</include><include>pipeline</include><include>support</include><include>support/http-client</include><include>support/shell</include><include>support/splashdam</include><include>log-broker</include><include>perf</include><include>samples</include>
         <include>schemas</include><include>schemas/registry</include><include>state-store</include><include>streams-api</include><include>tests</include>
       </includes>
     </fileSet>

@@ -22,6 +22,7 @@ class ModulesTest {
             "pipeline",
             "connect",
             "parquet",
+            "s3",
             "console",
             "samples",
             "perf",
@@ -59,6 +60,8 @@ class ModulesTest {
                 .mayOnlyAccessLayers("broker", "state", "streams", "http", "pipeline")
                 .whereLayer("parquet")
                 .mayOnlyAccessLayers("pipeline", "connect")
+                .whereLayer("s3")
+                .mayOnlyAccessLayers("broker")
                 .whereLayer("app")
                 .mayNotBeAccessedByAnyLayer()
                 .check(new ClassFileImporter()

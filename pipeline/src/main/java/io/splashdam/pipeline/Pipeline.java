@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+import io.splashdam.broker.storage.Location;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineFile;
@@ -253,6 +254,7 @@ public final class Pipeline implements AutoCloseable {
      * Copies the state and the offsets of all applications to a new or empty directory, as {@code splashdam savepoint} does.
      * {@link #rollback(Path)} returns to them. Call it before the start or after {@link #close}. Producers may go on.
      *
+     * @param directory can be in a bucket, as in {@code Path.of("s3://bucket/before-v2")}
      * @throws PipelineException if an application is running, or the directory cannot be used
      */
     public ResetReport savepoint(Path directory) {
@@ -261,7 +263,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Like {@link #savepoint(Path)}, with options. */
     public ResetReport savepoint(Path directory, SavepointOptions options) {
-        return whileStopped(new SavepointOperation(directory), options.shared);
+        return whileStopped(new SavepointOperation(Location.of(directory)), options.shared);
     }
 
     /**
@@ -277,7 +279,8 @@ public final class Pipeline implements AutoCloseable {
     /** Like {@link #rollback(Path)}, with options. */
     public ResetReport rollback(Path directory, RollbackOptions options) {
         return whileStopped(
-                new RollbackOperation(directory, options.kept, options.skipped, options.isDryRun), options.shared);
+                new RollbackOperation(Location.of(directory), options.kept, options.skipped, options.isDryRun),
+                options.shared);
     }
 
     /**

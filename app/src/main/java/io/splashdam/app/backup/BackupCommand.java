@@ -4,6 +4,7 @@ import io.splashdam.app.stopped.DataFormat;
 import io.splashdam.broker.backup.Backup;
 import io.splashdam.broker.backup.Restore;
 import io.splashdam.broker.backup.remote.RemoteBackup;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.OutputOptions;
@@ -40,15 +41,17 @@ import picocli.CommandLine.Spec;
 public final class BackupCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "TARGET", description = "The folder of the backup. It must not exist yet, or be empty.")
-    private Path target = Path.of("");
+    @Parameters(
+            paramLabel = "TARGET",
+            description = "The folder of the backup, or s3://BUCKET/PREFIX. It must not exist yet, or be empty.")
+    private Location target = Location.of(Path.of(""));
 
     @Option(
             names = "--base",
             paramLabel = "DIR",
             description =
                     "Copy only what this backup lacks, or the newest backup in this folder. It can be deleted later.")
-    private @Nullable Path base;
+    private @Nullable Location base;
 
     @Option(
             names = "--verify",
@@ -84,7 +87,7 @@ public final class BackupCommand implements Callable<Integer> {
             throw CommandFailure.usage("--verify only reads an existing backup", "run it with the folder alone");
         }
         if (verifies) {
-            DataFormat.check(target);
+            DataFormat.checkBackup(target);
             return report.run(() -> Restore.verify(target, path -> true, report), "verified", to, "", output);
         }
         if (isRemote) {

@@ -4,6 +4,7 @@ import io.splashdam.broker.backup.BackupException;
 import io.splashdam.broker.backup.Progress;
 import io.splashdam.broker.backup.Summary;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.storage.UnavailableException;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
@@ -61,6 +62,8 @@ final class CopyReport implements Progress {
             copied = copying.run();
         } catch (BackupException e) {
             throw new CommandFailure(exitCode(e.reason()), String.valueOf(e.getMessage()), "");
+        } catch (UnavailableException e) {
+            throw new CommandFailure(ExitCode.UNREACHABLE, failed + e.getMessage(), "run the same command again");
         } catch (FileSystemException e) {
             throw new CommandFailure(ExitCode.FAILED, failed + FailureText.of(e), "check permissions and free space");
         } catch (IOException e) {

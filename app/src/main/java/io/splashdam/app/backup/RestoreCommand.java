@@ -1,10 +1,12 @@
 package io.splashdam.app.backup;
 
 import io.splashdam.app.stopped.DataFormat;
+import io.splashdam.broker.backup.DurableFiles;
 import io.splashdam.broker.backup.Restore;
 import io.splashdam.broker.backup.Summary;
 import io.splashdam.broker.backup.remote.BackedUpTopic;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.KafkaFailures;
@@ -12,6 +14,7 @@ import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -42,8 +45,10 @@ import picocli.CommandLine.Spec;
 public final class RestoreCommand implements Callable<Integer> {
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "BACKUP", description = "The folder that `splashdam backup` has made.")
-    private Path backup = Path.of("");
+    @Parameters(
+            paramLabel = "BACKUP",
+            description = "The folder that `splashdam backup` has made, on a disk or in a bucket.")
+    private Location backup = Location.of(Path.of(""));
 
     @Option(
             names = {"--topic", "-t"},
@@ -76,7 +81,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DataFormat.check(backup);
+        DataFormat.checkBackup(backup);
         Path to = data.directory();
         var report = new CopyReport(terminal);
         if (DataOption.selectsBrokers(command) || newName != null) {
@@ -96,7 +101,15 @@ public final class RestoreCommand implements Callable<Integer> {
         if (TopicImage.isInternal(target)) {
             throw CommandFailure.usage("'" + target + "' is an internal topic", "restore everything with --data");
         }
-        BackedUpTopic source = BackedUpTopic.read(backup, name, report);
+        Path scratch = Files.createTempDirectory("splashdam-restore-");
+        try {
+            return produce(BackedUpTopic.read(backup, name, scratch, report), target, report);
+        } finally {
+            DurableFiles.deleteTree(scratch);
+        }
+    }
+
+    private Summary produce(BackedUpTopic source, String target, CopyReport report) throws IOException {
         try (var restore = new TopicRestore(source, target, connect, timeout.ms(), report)) {
             restore.run();
             return source.verified();

@@ -4,6 +4,7 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.BrokerConfigSources;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.storage.Schemes;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
@@ -70,10 +71,18 @@ final class BrokerOptions {
                     + " With --quorum and only its own address, the node also becomes a controller.")
     private @Nullable String join;
 
+    private static Path onDisk(String directory) {
+        try {
+            return Schemes.expectDisk("the data directory", Path.of(directory));
+        } catch (IllegalArgumentException e) {
+            throw CommandFailure.usage(String.valueOf(e.getMessage()), "");
+        }
+    }
+
     /** Returns the data directory, and creates it if necessary. */
     Path dataDirectory(BrokerConfig config) {
         String configured = config.dataDirectory();
-        Path data = Path.of(configured == null ? DEFAULT_DATA : configured);
+        Path data = onDisk(configured == null ? DEFAULT_DATA : configured);
         if (givenData == null) {
             requireNoOtherData(data);
         }

@@ -9,6 +9,7 @@ import io.splashdam.broker.backup.DurableFiles;
 import io.splashdam.broker.backup.Progress;
 import io.splashdam.broker.backup.remote.Brokers;
 import io.splashdam.broker.backup.remote.RemoteBackup;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.RunOptions;
@@ -304,7 +305,7 @@ class RemoteBackupIT {
                     return network.call(broker, request);
                 }
             };
-            RemoteBackup.take(disturbed, at(name), directory, new Progress() {
+            RemoteBackup.take(disturbed, Location.of(at(name)), Location.of(directory), new Progress() {
                 @Override
                 public void copied(long bytes, long totalBytes) {}
 

@@ -20,10 +20,10 @@ record ColumnChange(TopicPartition partition, long offset, Map<TopicPartition, L
         Map<TopicPartition, Long> fileStarts = new HashMap<>();
         for (String start : words[2].split(",", -1)) {
             String[] parts = start.split("=", 2);
-            fileStarts.put(FileSinkLock.parsePartition(parts[0]), Long.parseLong(parts[1]));
+            fileStarts.put(Written.parsePartition(parts[0]), Long.parseLong(parts[1]));
         }
         return new ColumnChange(
-                FileSinkLock.parsePartition(words[0]), Long.parseLong(words[1]), fileStarts, Columns.parse(words[3]));
+                Written.parsePartition(words[0]), Long.parseLong(words[1]), fileStarts, Columns.parse(words[3]));
     }
 
     /** Returns a line such as {@code orders-0 120 orders-0=100,orders-1=90 untyped {"id":"text"}}. */

@@ -8,7 +8,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
@@ -31,10 +31,10 @@ enum Compression {
         this.magic = magic;
     }
 
-    /** Returns null if the file is not compressed. */
-    static @Nullable Compression of(FileChannel channel) throws IOException {
+    /** Reads the beginning of a file that has just been opened. Returns null if the file is not compressed. */
+    static @Nullable Compression of(SeekableByteChannel channel) throws IOException {
         ByteBuffer head = ByteBuffer.allocate(4);
-        while (head.hasRemaining() && channel.read(head, head.position()) > 0) {
+        while (head.hasRemaining() && channel.read(head) > 0) {
             // Continue until the buffer is full or the file ends.
         }
         String hex = HexFormat.of().formatHex(head.array(), 0, head.position());

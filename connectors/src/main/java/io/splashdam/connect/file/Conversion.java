@@ -2,8 +2,9 @@ package io.splashdam.connect.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.broker.storage.DiskLocation;
 import io.splashdam.connect.file.FileSink.Format;
-import io.splashdam.connect.file.FileSinkLock.Entry;
+import io.splashdam.connect.file.Written.Entry;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.CsvWriter;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
@@ -15,6 +16,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -45,7 +49,20 @@ final class Conversion {
         void write(byte[] value) throws IOException, BadFormat;
     }
 
-    private Conversion() {}
+    private final FileChannel open;
+    private final String name;
+    private final Format format;
+    private final Columns columns;
+    private final Map<String, List<Run>> runsByFolder;
+
+    /** Finds the records of an open file, which the caller closes. */
+    Conversion(FileChannel open, Entry entry, Format format, Columns columns) throws IOException {
+        this.open = open;
+        this.name = entry.openName();
+        this.format = format;
+        this.columns = columns;
+        this.runsByFolder = index(entry.bytes());
+    }
 
     /** Returns the bytes of a record in the open file. */
     static byte[] frame(String folder, byte[] value) {
@@ -68,31 +85,43 @@ final class Conversion {
                                 "format=parquet requires the dependency io.splashdam:splashdam-parquet"));
     }
 
-    /** Does what is left of a conversion, which may be nothing. */
+    /** Does what is left of a conversion on a disk, which may be nothing. */
     static void finish(Path directory, Entry entry, Format format, Columns columns) throws IOException {
         Path open = directory.resolve(entry.openName());
         Path staged = directory.resolve(entry.openName() + ".staged");
         if (Files.exists(open)) {
             Files.createDirectories(staged);
-            for (Map.Entry<String, List<Run>> folder :
-                    index(open, entry.bytes()).entrySet()) {
-                Path file = staged.resolve(folder.getKey().replace('/', ',') + ".tmp");
-                convert(open, folder.getValue(), file, format, columns);
-                FileSinkLock.force(file);
+            try (FileChannel records = FileChannel.open(open)) {
+                new Conversion(records, entry, format, columns).stage(staged);
             }
-            FileSinkLock.force(staged);
-            FileSinkLock.force(directory);
+            force(staged);
+            force(directory);
             Files.delete(open);
         }
         if (Files.exists(staged)) {
-            FileSinkLock.force(directory);
+            force(directory);
             publish(staged, directory, entry.finalName());
         }
     }
 
-    private static Map<String, List<Run>> index(Path open, long validBytes) throws IOException {
+    private void stage(Path staged) throws IOException {
+        for (String folder : folders()) {
+            Path file = staged.resolve(folder.replace('/', ',') + ".tmp");
+            try (OutputStream out = Files.newOutputStream(file)) {
+                write(folder, out);
+            }
+            force(file);
+        }
+    }
+
+    private static void force(Path path) throws IOException {
+        new DiskLocation(path).force();
+    }
+
+    private Map<String, List<Run>> index(long validBytes) throws IOException {
         Map<String, List<Run>> folders = new TreeMap<>();
-        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(open)))) {
+        DataInputStream in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(open.position(0))));
+        try {
             for (long position = 0; position < validBytes; ) {
                 int folderBytes = in.readByte();
                 int valueBytes = in.readInt();
@@ -109,34 +138,40 @@ final class Conversion {
                 position += bytes;
             }
         } catch (EOFException e) {
-            throw new IOException("another program has changed " + open, e);
+            throw new IOException("another program has changed " + name, e);
         }
         return folders;
     }
 
-    private static void convert(Path open, List<Run> runs, Path file, Format format, Columns columns)
-            throws IOException {
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-            if (format.hasColumns()) {
-                try (RowWriter rows = writerOf(format).open(out, columns.types())) {
-                    read(open, runs, value -> rows.write(columns.row(value)));
-                }
-            } else {
-                read(open, runs, value -> {
-                    out.write(value);
-                    out.write('\n');
-                });
-            }
-        }
+    /** Returns the folders of the records. The name is empty if the sink has no folders. */
+    Set<String> folders() {
+        return runsByFolder.keySet();
     }
 
-    private static void read(Path open, List<Run> runs, Values to) throws IOException {
-        try (FileChannel in = FileChannel.open(open)) {
+    /** Writes the final file of a folder, and leaves its stream open. */
+    void write(String folder, OutputStream file) throws IOException {
+        List<Run> runs = Objects.requireNonNull(runsByFolder.get(folder));
+        OutputStream out = new BufferedOutputStream(file);
+        if (format.hasColumns()) {
+            try (RowWriter rows = writerOf(format).open(out, columns.types())) {
+                read(runs, value -> rows.write(columns.row(value)));
+            }
+        } else {
+            read(runs, value -> {
+                out.write(value);
+                out.write('\n');
+            });
+        }
+        out.flush();
+    }
+
+    private void read(List<Run> runs, Values to) throws IOException {
+        try {
             for (Run run : runs) {
                 ByteBuffer frames = ByteBuffer.allocate(run.bytes());
                 while (frames.hasRemaining()) {
-                    if (in.read(frames, run.position() + frames.position()) < 0) {
-                        throw new IOException("another program has changed " + open);
+                    if (open.read(frames, run.position() + frames.position()) < 0) {
+                        throw new IOException("another program has changed " + name);
                     }
                 }
                 for (frames.flip(); frames.hasRemaining(); ) {
@@ -147,7 +182,7 @@ final class Conversion {
                 }
             }
         } catch (BadFormat e) {
-            throw new IOException("another program has changed " + open, e);
+            throw new IOException("another program has changed " + name, e);
         }
     }
 
@@ -161,13 +196,13 @@ final class Conversion {
                     file.getFileName().toString().replace(".tmp", "").replace(',', '/'));
             if (!Files.isDirectory(folder)) {
                 // A folder has at most two levels. Their names must be on the disk before a file depends on them.
-                FileSinkLock.force(Files.createDirectories(folder).resolve(".."));
-                FileSinkLock.force(directory);
+                force(Files.createDirectories(folder).resolve(".."));
+                force(directory);
             }
             Files.move(file, folder.resolve(finalName), StandardCopyOption.ATOMIC_MOVE);
-            FileSinkLock.force(folder);
+            force(folder);
         }
-        FileSinkLock.force(staged);
+        force(staged);
         Files.delete(staged);
     }
 }

@@ -1,7 +1,8 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.FileStamp;
+import io.splashdam.broker.storage.Location;
 import java.io.IOException;
-import java.nio.file.Path;
 
 /**
  * A selected file as a listing has found it.
@@ -10,7 +11,7 @@ import java.nio.file.Path;
  * @param quietMs for how long the file has been unchanged, at least
  * @param ageMs for how long the source has been finding a file with this name
  */
-record DataFile(String name, Path path, FileStamp stamp, long quietMs, long ageMs) {
+record DataFile(String name, Location location, FileStamp stamp, long quietMs, long ageMs) {
     long size() {
         return stamp.size();
     }
@@ -20,8 +21,8 @@ record DataFile(String name, Path path, FileStamp stamp, long quietMs, long ageM
         return quietMs < stamp.granularityMs();
     }
 
-    /** Returns true if the file has another stamp now, or is gone. */
+    /** Returns true if the file has another stamp now, or is gone. A listed object does not change, but its reads can fail. */
     boolean hasChanged() throws IOException {
-        return !stamp.equals(FileStamp.at(path));
+        return !stamp.equals(location.stamp());
     }
 }

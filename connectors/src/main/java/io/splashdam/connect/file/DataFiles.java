@@ -1,5 +1,7 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.BucketLocation;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.JsonLines;
@@ -10,11 +12,11 @@ import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,9 +48,11 @@ public final class DataFiles implements RereadableSourceConnector {
     private static final long MIN_LAST_LINE_WAIT_MS = 1000;
 
     private final Path path;
+    private final Location location;
     private final @Nullable String glob;
     private final boolean isMirror;
     private @Nullable Path folder;
+    private @Nullable Location folderLocation;
     private FileFormat format = new TextLines(false);
     private @Nullable Charset charset;
     private int maxRecordBytes = RecordSettings.DEFAULT_MAX_RECORD_BYTES;
@@ -65,6 +69,7 @@ public final class DataFiles implements RereadableSourceConnector {
             FileSelection.checkGlob(glob);
         }
         this.path = path;
+        this.location = Location.of(path);
         this.glob = glob;
         this.isMirror = isMirror;
     }
@@ -79,8 +84,8 @@ public final class DataFiles implements RereadableSourceConnector {
      * results from the present files, and a service pauses the source. If the pipeline reads the topic only as a table, the source
      * passes on the new, changed and deleted rows.
      *
-     * @param pathOrGlob a file, a directory, or a glob such as {@code orders/*.csv}. A {@code *} matches within a name, and
-     *     {@code **} matches any number of directories
+     * @param pathOrGlob a file, a directory, or a glob such as {@code orders/*.csv} or {@code s3://bucket/orders/*.csv}. A
+     *     {@code *} matches within a name, and {@code **} matches any number of directories
      */
     public static DataFiles mirror(String pathOrGlob) {
         return of(pathOrGlob, true);
@@ -124,10 +129,19 @@ public final class DataFiles implements RereadableSourceConnector {
         if (isMirror) {
             throw new IllegalArgumentException("move.to=" + done + ": a mirror needs its files; read them as a feed");
         }
-        if (isBelow(path, done)) {
-            throw new IllegalArgumentException("move.to=" + done + ": expected a folder that does not contain " + path);
+        Location target = Location.of(done);
+        if (target instanceof BucketLocation != isInBucket()) {
+            throw new IllegalArgumentException("move.to=" + target + ": expected a folder "
+                    + (isInBucket() ? "in a bucket" : "on a disk") + ", as " + location + " is");
         }
-        return with(copy -> copy.folder = done);
+        if (location.relativeTo(target) != null) {
+            throw new IllegalArgumentException(
+                    "move.to=" + target + ": expected a folder that does not contain " + location);
+        }
+        return with(copy -> {
+            copy.folder = done;
+            copy.folderLocation = target;
+        });
     }
 
     /** Returns a feed that moves each file to a folder. See {@link #movingTo(Path)}. */
@@ -172,6 +186,7 @@ public final class DataFiles implements RereadableSourceConnector {
     private DataFiles with(Consumer<DataFiles> change) {
         DataFiles copy = new DataFiles(path, glob, isMirror);
         copy.folder = folder;
+        copy.folderLocation = folderLocation;
         copy.format = format;
         copy.charset = charset;
         copy.maxRecordBytes = maxRecordBytes;
@@ -280,18 +295,20 @@ public final class DataFiles implements RereadableSourceConnector {
     Map<String, String> fieldsOf(String name) {
         Map<String, String> fields = new LinkedHashMap<>(folderFieldsOf(name));
         if (fileNameField != null && hasFields()) {
-            fields.put(fileNameField, String.valueOf(Path.of(name).getFileName()));
+            List<String> names = namesIn(name);
+            fields.put(fileNameField, names.get(names.size() - 1));
         }
         return fields;
     }
 
     private Map<String, String> folderFieldsOf(String name) {
-        Path parent = Path.of(name).getParent();
-        List<String> folders = new ArrayList<>();
-        if (parent != null && hasHivePartitioning && hasFields()) {
-            parent.forEach(each -> folders.add(each.toString()));
-        }
-        return PathFields.inFolders(folders);
+        List<String> names = namesIn(name);
+        return PathFields.inFolders(
+                hasHivePartitioning && hasFields() ? names.subList(0, names.size() - 1) : List.of());
+    }
+
+    private static List<String> namesIn(String path) {
+        return List.of(path.replace(File.separatorChar, '/').split("/", -1));
     }
 
     private boolean hasFields() {
@@ -303,7 +320,7 @@ public final class DataFiles implements RereadableSourceConnector {
         // A feed has delivered the records of a renamed file, whatever name they carry.
         return isMirror
                 ? fieldsOf(earlierName).equals(fieldsOf(file.name()))
-                : isInFolder(file.path()) || folderFieldsOf(earlierName).equals(folderFieldsOf(file.name()));
+                : isInFolder(file.location()) || folderFieldsOf(earlierName).equals(folderFieldsOf(file.name()));
     }
 
     /** Returns how long a service waits for a writer that seems to have paused. */
@@ -313,7 +330,10 @@ public final class DataFiles implements RereadableSourceConnector {
 
     /** Returns true if a last line without a line end is a record of a file of events. */
     boolean readsLastLine(DataFile file) {
-        return isOnce() || readsSettledFiles() || file.quietMs() >= Math.max(patienceMs(), MIN_LAST_LINE_WAIT_MS);
+        return isOnce()
+                || readsSettledFiles()
+                || isInBucket()
+                || file.quietMs() >= Math.max(patienceMs(), MIN_LAST_LINE_WAIT_MS);
     }
 
     /** Returns null to select the file, or the files directly in the directory. */
@@ -343,14 +363,22 @@ public final class DataFiles implements RereadableSourceConnector {
         return context().isTable() && folder == null;
     }
 
-    boolean isInFolder(Path file) {
-        return folder != null && isBelow(file, folder);
+    Location location() {
+        return location;
     }
 
-    private static boolean isBelow(Path file, Path directory) {
-        return file.toAbsolutePath()
-                .normalize()
-                .startsWith(directory.toAbsolutePath().normalize());
+    /** Returns true if the files are objects, which appear whole and never grow. */
+    boolean isInBucket() {
+        return location instanceof BucketLocation;
+    }
+
+    /** Returns the location of the {@link #folder}, which must be set. */
+    Location folderLocation() {
+        return Objects.requireNonNull(folderLocation);
+    }
+
+    boolean isInFolder(Location file) {
+        return folderLocation != null && file.relativeTo(folderLocation) != null;
     }
 
     /** Returns true if a service reads a file only when it has settled, and then takes it as complete. */
@@ -360,7 +388,7 @@ public final class DataFiles implements RereadableSourceConnector {
 
     /** Returns the path with its glob. */
     String pattern() {
-        String start = path.normalize().toString();
+        String start = location.normalized();
         if (glob == null) {
             return start.isEmpty() ? "." : start;
         }

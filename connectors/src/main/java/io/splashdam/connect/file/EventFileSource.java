@@ -1,5 +1,6 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.connect.file.DataFileReader.Result;
 import io.splashdam.connect.file.FilePosition.State;
 import io.splashdam.connect.file.ReadingOutput.Overlap;
@@ -133,7 +134,10 @@ final class EventFileSource implements Source {
 
     private void scan() throws IOException {
         FileListing listing = moved.list(watch);
-        writes.watch(listing.files().stream().map(DataFile::path).toList());
+        writes.watch(listing.files().stream()
+                .map(file -> file.location().diskPath())
+                .filter(Objects::nonNull)
+                .toList());
         growing.retain(listing);
         if (files.isOnce()) {
             listing.expectNoUnfinishedJob();

@@ -4,8 +4,6 @@ import io.splashdam.connect.file.FilePosition.Content;
 import io.splashdam.connect.file.FilePosition.State;
 import io.splashdam.connect.format.RecordFormat;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +57,9 @@ final class FileComparison {
         for (DataFile file : others) {
             identify(file, known.get(file.name()));
         }
-        unassigned.forEach((name, position) -> classify(name, position, listing));
+        for (Map.Entry<String, FilePosition> left : unassigned.entrySet()) {
+            classify(left.getKey(), left.getValue(), listing);
+        }
     }
 
     private void identify(DataFile file, @Nullable FilePosition own) throws IOException {
@@ -99,7 +99,7 @@ final class FileComparison {
                     && Content.stored(file, file.size()).equals(position.content());
             return isSame ? position.in(file, wasFinished) : null;
         }
-        try (TextFile text = TextFile.open(file.path())) {
+        try (TextFile text = TextFile.open(file.location())) {
             ContentChecksum checksum = TextFileReader.verify(text, position.content(), files);
             if (checksum == null) {
                 return null;
@@ -130,7 +130,7 @@ final class FileComparison {
         }
         String found = null;
         ContentChecksum checksum = new ContentChecksum();
-        try (TextFile text = TextFile.open(file.path())) {
+        try (TextFile text = TextFile.open(file.location())) {
             for (long length :
                     names.keySet().stream().mapToLong(Content::length).sorted().toArray()) {
                 if ((!text.isCompressed() && length > file.size()) || !checksum.advanceTo(text, length)) {
@@ -143,7 +143,7 @@ final class FileComparison {
         return found;
     }
 
-    private void classify(String name, FilePosition position, FileListing listing) {
+    private void classify(String name, FilePosition position, FileListing listing) throws IOException {
         if (positions.containsKey(name)) {
             replaced.add(name);
             return;
@@ -152,7 +152,7 @@ final class FileComparison {
         if (listing.byName().containsKey(name)) {
             edited.add(name);
         } else if (files.isMirror() && position.state() != State.EXCLUDED) {
-            (Files.isRegularFile(Path.of(name)) ? deselected : deleted).add(name);
+            (files.location().parse(name).isFile() ? deselected : deleted).add(name);
         }
     }
 

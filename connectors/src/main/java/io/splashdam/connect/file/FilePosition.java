@@ -1,5 +1,6 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.FileStamp;
 import java.io.IOException;
 import java.util.List;
 
@@ -25,11 +26,16 @@ record FilePosition(
 
         /** Reads at most {@code maxBytes} of a file as it is stored. */
         static Content stored(DataFile file, long maxBytes) throws IOException {
-            try (TextFile stored = TextFile.openRaw(file.path())) {
-                ContentChecksum checksum = new ContentChecksum();
-                checksum.advanceTo(stored, maxBytes);
-                return of(checksum);
+            try (TextFile stored = TextFile.openRaw(file.location())) {
+                return of(stored, maxBytes);
             }
+        }
+
+        /** Reads at most {@code maxBytes} of an open file. */
+        static Content of(TextFile file, long maxBytes) throws IOException {
+            ContentChecksum checksum = new ContentChecksum();
+            checksum.advanceTo(file, maxBytes);
+            return of(checksum);
         }
     }
 
@@ -61,7 +67,8 @@ record FilePosition(
                             number(words, "inode"),
                             number(words, "size"),
                             number(words, "written"),
-                            number(words, "changed")),
+                            number(words, "changed"),
+                            words.contains("version") ? after(words, "version") : ""),
                     Boolean.parseBoolean(after(words, "racy")));
         } catch (IllegalArgumentException e) {
             throw unknownFormat(text, e);
@@ -93,7 +100,8 @@ record FilePosition(
         return "byte " + content.length() + " checksum " + Long.toHexString(content.checksum()) + " line " + line
                 + " reading " + reading + " records " + hasRecords + " state " + state + " inode " + stamp.inode()
                 + " size " + stamp.size()
-                + " written " + stamp.writtenNs() + " changed " + stamp.changedNs() + " racy " + isRacy;
+                + " written " + stamp.writtenNs() + " changed " + stamp.changedNs() + " racy " + isRacy
+                + (stamp.isObject() ? " version " + stamp.version() : "");
     }
 
     long length() {

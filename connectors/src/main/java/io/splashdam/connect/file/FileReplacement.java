@@ -1,9 +1,9 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.file.FileSinkLock.Entry;
-import io.splashdam.connect.file.FileSinkLock.Stored;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.file.SinkFiles.Finished;
+import io.splashdam.connect.file.Written.Entry;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.Replacement;
@@ -12,8 +12,6 @@ import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,13 +47,13 @@ final class FileReplacement implements ReplacingSink {
     }
 
     /** Implements {@link ReplacingSinkConnector#replacement}. */
-    static Replacement check(Path directory, Replacement.Request request) throws IOException {
+    static Replacement check(Location directory, Replacement.Request request) throws IOException {
         Set<String> own = new HashSet<>();
         Map<String, String> otherWriters = new HashMap<>();
         // The files are listed first, because a running sink records a topic before its first file appears.
         List<Finished> files = SinkFiles.in(directory);
-        for (String id : FileSinkLock.ids(directory)) {
-            Set<String> topics = FileSinkLock.read(directory, id).topics();
+        for (String id : Written.ids(directory)) {
+            Set<String> topics = Written.read(directory, id).topics();
             if (id.equals(request.id()) || request.formerIds().contains(id)) {
                 own.addAll(topics);
             } else {
@@ -72,12 +70,12 @@ final class FileReplacement implements ReplacingSink {
             if (other != null) {
                 return impossible("sink " + other + " has also written topic " + topic + " to " + directory
                         + "; use another directory, or move the files of this topic away and delete "
-                        + FileSinkLock.writtenFile(directory, other));
+                        + directory.resolve(Written.nameOf(other)));
             }
             if (!own.contains(topic)) {
                 return impossible(
                         directory + " has files of topic " + topic + " that this sink has not written, such as "
-                                + SinkFiles.nameOf(file.path()) + "; move them away, or use another directory");
+                                + file.location().name() + "; move them away, or use another directory");
             }
             count++;
         }
@@ -86,7 +84,7 @@ final class FileReplacement implements ReplacingSink {
                 count == 0
                         ? "writes new files to " + directory
                         : "replaces " + count + (count == 1 ? " file in " : " files in ") + directory
-                                + ", and keeps the old results in " + new FileSwap(directory, request.id()).replaced());
+                                + ", and keeps the old results in " + FileSwap.replaced(directory, request.id()));
     }
 
     private static Replacement impossible(String text) {
@@ -99,17 +97,17 @@ final class FileReplacement implements ReplacingSink {
             Replacement.Request request,
             Map<TopicPartition, OffsetRanges> withdrawn)
             throws IOException {
-        Files.createDirectories(sink.directory());
-        FileSinkLock lock = FileSinkLock.take(sink.directory(), context.id());
+
+        FileSinkLock lock = FileSinkLock.take(sink.location(), context.id());
         try {
-            FileSwap swap = new FileSwap(sink.directory(), context.id());
+            FileSwap swap = new FileSwap(sink.location(), context.id(), lock);
             swap.resume();
-            Replacement possible = check(sink.directory(), request);
+            Replacement possible = check(sink.location(), request);
             if (possible.kind() != Replacement.Kind.OWN) {
                 throw new IOException(possible.text());
             }
             FileSinkWriter.finishOpenFiles(sink, context.id(), lock);
-            List<String> formerIds = FileSinkLock.ids(sink.directory()).stream()
+            List<String> formerIds = Written.ids(sink.location()).stream()
                     .filter(id -> request.formerIds().contains(id) && !id.equals(context.id()))
                     .toList();
             return new FileReplacement(
@@ -137,20 +135,19 @@ final class FileReplacement implements ReplacingSink {
 
     /** Makes the files of a former sink the files of this one, and deletes the hidden files of the former sink. */
     private void adopt(String formerId) throws IOException {
-        Path directory = sink.directory();
+        Location directory = sink.location();
         try (FileSinkLock formerLock = FileSinkLock.take(directory, formerId)) {
-            FileSwap formerSwap = new FileSwap(directory, formerId);
-            formerSwap.end();
+            new FileSwap(directory, formerId, formerLock).end();
             FileSinkWriter.finishOpenFiles(sink, formerId, formerLock);
-            Stored own = lock.stored();
+            Written own = lock.stored();
             Map<TopicPartition, Entry> entries = new LinkedHashMap<>();
             formerLock.stored().entries().forEach(entry -> entries.put(entry.partition(), entry));
             own.entries().forEach(entry -> entries.put(entry.partition(), entry));
             lock.store(entries.values(), own.columns());
-            SinkFiles.deleteTree(formerSwap.replaced());
-            new FileRewind(directory, formerId).forget();
-            Files.deleteIfExists(FileSinkLock.lockFile(directory, formerId));
-            Files.deleteIfExists(FileSinkLock.writtenFile(directory, formerId));
+            SinkFiles.deleteTree(FileSwap.replaced(directory, formerId), lock);
+            new FileRewind(directory, formerId, formerLock).forget();
+            FileSinkLock.file(directory, formerId).delete();
+            directory.resolve(Written.nameOf(formerId)).delete();
         }
     }
 
@@ -158,7 +155,7 @@ final class FileReplacement implements ReplacingSink {
     public void close() throws IOException {
         try (lock) {
             staged.abandon();
-            SinkFiles.deleteTree(swap.staging());
+            swap.discard();
         }
     }
 }

@@ -3,12 +3,11 @@ package io.splashdam.connect.file;
 import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.file.SinkFiles.Finished;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,12 +24,14 @@ import java.util.Optional;
  * </pre>
  */
 final class FileRewind {
-    private final Path directory;
-    private final Path skipped;
-    private final Path columnChanges;
-    private final Path corrected;
+    private final Location directory;
+    private final Location skipped;
+    private final Location columnChanges;
+    private final Location corrected;
+    private final FileSinkLock lock;
 
-    FileRewind(Path directory, String id) {
+    FileRewind(Location directory, String id, FileSinkLock lock) {
+        this.lock = lock;
         this.directory = directory;
         this.skipped = directory.resolve(".skipped-" + id);
         this.columnChanges = directory.resolve(".columns-" + id);
@@ -39,9 +40,9 @@ final class FileRewind {
 
     /** Returns the stored offsets of the partitions that have any. */
     Map<TopicPartition, OffsetRanges> skipped() throws IOException {
-        return lines(skipped).stream()
+        return SinkFiles.lines(skipped).stream()
                 .map(line -> line.split(" ", 2))
-                .collect(toMap(words -> FileSinkLock.parsePartition(words[0]), words -> OffsetRanges.parse(words[1])));
+                .collect(toMap(words -> Written.parsePartition(words[0]), words -> OffsetRanges.parse(words[1])));
     }
 
     /** Stores the offsets of some partitions. Those of other partitions stay, because their files do. */
@@ -51,7 +52,7 @@ final class FileRewind {
         after.putAll(offsets);
         after.values().removeIf(OffsetRanges.NONE::equals);
         if (!after.equals(before)) {
-            FileSinkLock.replace(
+            replace(
                     skipped,
                     after.entrySet().stream()
                             .map(each -> each.getKey() + " " + each.getValue())
@@ -62,9 +63,9 @@ final class FileRewind {
 
     void addColumnChanges(List<ColumnChange> changes) throws IOException {
         if (!changes.isEmpty()) {
-            List<String> lines = new ArrayList<>(lines(columnChanges));
+            List<String> lines = new ArrayList<>(SinkFiles.lines(columnChanges));
             changes.forEach(change -> lines.add(change.toLine()));
-            FileSinkLock.replace(columnChanges, lines);
+            replace(columnChanges, lines);
         }
     }
 
@@ -78,7 +79,7 @@ final class FileRewind {
     /** Forgets the {@link #firstColumnChange} and all later ones. */
     void undoColumnChanges(Map<TopicPartition, Long> offsets) throws IOException {
         if (firstColumnChange(offsets).isPresent()) {
-            FileSinkLock.replace(
+            replace(
                     columnChanges,
                     columnChanges().stream()
                             .takeWhile(change -> !change.isUndoneBy(offsets))
@@ -90,7 +91,7 @@ final class FileRewind {
     private List<ColumnChange> columnChanges() throws IOException {
         List<ColumnChange> changes = new ArrayList<>();
         try {
-            for (String line : lines(columnChanges)) {
+            for (String line : SinkFiles.lines(columnChanges)) {
                 changes.add(ColumnChange.parse(line));
             }
         } catch (BadFormat e) {
@@ -107,14 +108,14 @@ final class FileRewind {
     }
 
     /** Moves the files that contain these offsets or later ones. Returns their new folder, if there are such files. */
-    Optional<Path> setAside(Map<TopicPartition, Long> offsets) throws IOException {
+    Optional<Location> setAside(Map<TopicPartition, Long> offsets) throws IOException {
         List<Finished> files = filesFrom(offsets);
         int number = 1;
-        while (Files.exists(corrected.resolve(String.valueOf(number)))) {
+        while (corrected.resolve(String.valueOf(number)).isFolder()) {
             number++;
         }
-        Path folder = corrected.resolve(String.valueOf(number));
-        SinkFiles.setAside(files, directory, folder);
+        Location folder = corrected.resolve(String.valueOf(number));
+        SinkFiles.setAside(files, directory, folder, lock);
         SinkFiles.deleteEmptyFolders(directory);
         return files.isEmpty() ? Optional.empty() : Optional.of(folder);
     }
@@ -127,11 +128,12 @@ final class FileRewind {
 
     /** Deletes the facts about files that have been replaced. */
     void forget() throws IOException {
-        Files.deleteIfExists(skipped);
-        Files.deleteIfExists(columnChanges);
+        skipped.delete();
+        columnChanges.delete();
     }
 
-    private static List<String> lines(Path file) throws IOException {
-        return Files.exists(file) ? Files.readAllLines(file) : List.of();
+    private void replace(Location file, List<String> lines) throws IOException {
+        lock.expectHeld();
+        SinkFiles.replace(file, lines);
     }
 }

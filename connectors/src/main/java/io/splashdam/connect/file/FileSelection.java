@@ -1,15 +1,12 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.Location;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
@@ -22,7 +19,6 @@ import java.util.regex.PatternSyntaxException;
 /** Finds the paths that the path and the glob of {@link DataFiles} select. Immutable. */
 final class FileSelection {
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
-    private static final int ANY_DEPTH = Integer.MAX_VALUE;
 
     /** Spark and Hadoop write their files into a folder with this name, and delete it when the job has ended. */
     private static final String JOB_FOLDER = "_temporary";
@@ -33,7 +29,7 @@ final class FileSelection {
             Pattern.CASE_INSENSITIVE);
 
     /** @param paths the selected paths in any order. They need not be regular files */
-    record Found(List<Path> paths, List<Path> jobFolders) {}
+    record Found(List<Location> paths, List<Location> jobFolders) {}
 
     private final DataFiles files;
     private final PathMatcher matcher;
@@ -45,7 +41,7 @@ final class FileSelection {
         this.files = files;
         this.matcher = matcher(glob);
         this.selectsUnderscores = glob.startsWith("_") || glob.contains("/_");
-        this.maxDepth = glob.contains("**") ? ANY_DEPTH : glob.split("/", -1).length;
+        this.maxDepth = glob.contains("**") ? Location.ANY_DEPTH : glob.split("/", -1).length;
     }
 
     /** Returns the index of the first name that has a wildcard, or -1 if there is none. */
@@ -74,16 +70,29 @@ final class FileSelection {
 
     /** Fails if nothing is selected, unless a service can wait for the files of a glob or a directory. An inbox may be empty. */
     void checkFirstStart() throws IOException {
-        boolean isDirectory = Files.isDirectory(files.path());
+        // A bucket has no empty folders.
+        boolean isDirectory = files.location().isFolder() || files.isInBucket();
         boolean mayWait =
                 files.folder() != null ? isDirectory : !files.isOnce() && (files.glob() != null || isDirectory);
-        if (!mayWait && find().paths().stream().noneMatch(Files::isRegularFile)) {
+        if (!mayWait && !hasFile()) {
             throw new IOException(describeNothing() + "; name files that can be read");
         }
     }
 
+    private boolean hasFile() throws IOException {
+        for (Location path : find().paths()) {
+            if (path.isFile()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Says that nothing is selected. */
     String describeNothing() {
+        if (files.isInBucket()) {
+            return "no object matches " + files.pattern();
+        }
         String where = files.path().isAbsolute() ? "" : " in " + Path.of("").toAbsolutePath();
         if (files.glob() != null) {
             return "no file matches " + files.pattern() + where;
@@ -94,54 +103,44 @@ final class FileSelection {
     }
 
     Found find() throws IOException {
-        if (files.glob() == null && !Files.isDirectory(files.path())) {
-            return new Found(List.of(files.path()), List.of());
+        Location start = files.location();
+        if (files.glob() == null && !start.isFolder()) {
+            return new Found(List.of(start), List.of());
         }
         Found found = new Found(new ArrayList<>(), new ArrayList<>());
-        collect(files.path(), Path.of(""), 1, found);
+        for (Location entry : list(start)) {
+            if (entry.name().equals(JOB_FOLDER) && entry.isFolder()) {
+                found.jobFolders().add(entry);
+            } else if (!isIgnored(entry) && matches(Objects.requireNonNull(entry.relativeTo(start)))) {
+                found.paths().add(entry);
+            }
+        }
         return found;
     }
 
-    private void collect(Path directory, Path relative, int depth, Found found) throws IOException {
-        for (Path path : entries(directory)) {
-            String name = String.valueOf(path.getFileName());
-            if (name.equals(JOB_FOLDER) && Files.isDirectory(path)) {
-                found.jobFolders().add(path);
-                continue;
-            }
-            if (UNFINISHED.matcher(name).matches() || isMetadata(name) || files.isInFolder(path)) {
-                continue;
-            }
-            if (matcher.matches(relative.resolve(name))) {
-                found.paths().add(path);
-            }
-            if (depth < maxDepth && isSearched(path)) {
-                collect(path, relative.resolve(name), depth + 1, found);
-            }
+    private List<Location> list(Location start) throws IOException {
+        try {
+            return start.list(maxDepth, folder -> !folder.name().equals(JOB_FOLDER) && !isIgnored(folder));
+        } catch (AccessDeniedException e) {
+            throw new TextFile.Unreadable(e);
+        }
+    }
+
+    private boolean isIgnored(Location entry) {
+        return UNFINISHED.matcher(entry.name()).matches() || isMetadata(entry.name()) || files.isInFolder(entry);
+    }
+
+    private boolean matches(String relative) {
+        try {
+            return matcher.matches(Path.of(relative));
+        } catch (InvalidPathException e) {
+            // In a container without a locale, a path cannot have other characters than those of ASCII.
+            return matcher.matches(Path.of(relative.replaceAll("[^ -~]", "_")));
         }
     }
 
     /** Spark and pyarrow ignore names such as {@code _SUCCESS} and {@code _delta_log}. A partition such as {@code _day=1} has data. */
     private boolean isMetadata(String name) {
         return name.startsWith("_") && !name.contains("=") && !selectsUnderscores;
-    }
-
-    /** A search of any depth does not follow links to directories, because they can form a cycle. */
-    private boolean isSearched(Path path) {
-        return maxDepth == ANY_DEPTH ? Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) : Files.isDirectory(path);
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        List<Path> entries = new ArrayList<>();
-        try (DirectoryStream<Path> paths = Files.newDirectoryStream(directory)) {
-            paths.forEach(entries::add);
-        } catch (NoSuchFileException | NotDirectoryException e) {
-            return List.of();
-        } catch (AccessDeniedException e) {
-            throw new TextFile.Unreadable(directory, e);
-        } catch (DirectoryIteratorException e) {
-            throw e.getCause();
-        }
-        return entries;
     }
 }

@@ -1,6 +1,7 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.Replacement;
@@ -10,7 +11,6 @@ import io.splashdam.pipeline.connector.RewindableSinkConnector;
 import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.pipeline.connector.ScratchTarget;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -31,7 +31,7 @@ import java.util.Optional;
  * </pre>
  *
  * Each partition has one open file, {@code *.tmp}, to which the commits append. It gets its final name when it is large or old enough,
- * and when the sink stops. Other programs may remove files with final names.
+ * and when the sink stops. Other programs may remove files with final names. For a bucket, the open files are temporary local files.
  *
  * @param extension the extension of the file names, such as {@code jsonl}
  * @param rollBytes {@code roll.bytes}: the commit with which a file reaches this size is its last one
@@ -103,6 +103,8 @@ public record FileSink(
     }
 
     public FileSink {
+        // Refuses an unknown scheme.
+        Location.of(directory);
         types = Collections.unmodifiableMap(new LinkedHashMap<>(types));
         if (!extension.matches("[a-zA-Z0-9]{1,20}") || extension.equals("tmp")) {
             throw new IllegalArgumentException("extension=" + extension + ": expected letters and digits, not tmp");
@@ -120,6 +122,12 @@ public record FileSink(
         this(directory, extension, rollBytes, rollMs, Format.TEXT, Map.of(), Folders.NONE, ZoneOffset.UTC, false);
     }
 
+    /** Returns a sink for a directory, or for a prefix in a bucket, such as {@code s3://bucket/out}. */
+    public static FileSink into(String directory) {
+        return into(Path.of(directory));
+    }
+
+    /** Does the same as {@link #into(String)}. */
     public static FileSink into(Path directory) {
         return new FileSink(directory, Format.TEXT.extension, ROLL_BYTES, ROLL_MS);
     }
@@ -169,7 +177,7 @@ public record FileSink(
 
     @Override
     public RewindableSink open(Context context) throws IOException {
-        return FileSinkWriter.open(this, directory, context);
+        return FileSinkWriter.open(this, location(), context);
     }
 
     @Override
@@ -181,23 +189,23 @@ public record FileSink(
 
     @Override
     public String fingerprint() {
-        return "directory=" + directory + " format=" + format + " extension=" + extension + " types=" + types
+        return "directory=" + location() + " format=" + format + " extension=" + extension + " types=" + types
                 + " folders=" + folders + " folders.timezone=" + zone.normalized();
     }
 
     @Override
     public Replacement replacement(Replacement.Request request) throws IOException {
-        return FileReplacement.check(directory, request);
+        return FileReplacement.check(location(), request);
     }
 
     @Override
     public Optional<String> owner(String pipeline) throws IOException {
-        return new FolderOwner(directory, pipeline).find();
+        return new FolderOwner(location(), pipeline).find();
     }
 
     @Override
     public void setOwner(String pipeline, String log) throws IOException {
-        new FolderOwner(directory, pipeline).set(log);
+        new FolderOwner(location(), pipeline).set(log);
     }
 
     @Override
@@ -210,13 +218,17 @@ public record FileSink(
     /** Other programs may take the finished files away, but not the hidden ones. */
     @Override
     public boolean isTargetRemoved(String id) {
-        return Files.notExists(FileSinkLock.lockFile(directory, id));
+        try {
+            return FileSinkLock.file(location(), id).stamp() == null;
+        } catch (IOException e) {
+            // The sink reports this when it is opened.
+            return false;
+        }
     }
 
     @Override
     public void acceptRemovedTarget(String id) throws IOException {
-        Files.createDirectories(directory);
-        FileSinkLock.take(directory, id).close();
+        FileSinkLock.take(location(), id).close();
     }
 
     @Override
@@ -226,6 +238,10 @@ public record FileSink(
 
     @Override
     public String system() {
-        return "files in " + directory;
+        return "files in " + location();
+    }
+
+    Location location() {
+        return Location.of(directory);
     }
 }

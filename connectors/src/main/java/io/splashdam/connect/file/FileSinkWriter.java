@@ -3,9 +3,9 @@ package io.splashdam.connect.file;
 import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.file.FileSink.Format;
-import io.splashdam.connect.file.FileSinkLock.Entry;
-import io.splashdam.connect.file.FileSinkLock.Stored;
+import io.splashdam.connect.file.Written.Entry;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.pipeline.connector.BufferingSink;
@@ -18,14 +18,7 @@ import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,20 +36,14 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Writes files that are complete as soon as they have their final names.
- *
- * <pre>
- *   append to the open files, forced ─► their sizes in .written-ID ─► … ─► cut to that size, renamed or converted
- *      a failure or a kill: written again      a failure or a kill: finished when the sink is opened again
- * </pre>
- */
+/** Writes files that are complete as soon as they have their final names. Its {@link FileSinkLock} keeps the open files. */
 final class FileSinkWriter implements RewindableSink, BufferingSink {
     private static final Logger log = LoggerFactory.getLogger(FileSinkWriter.class);
     private static final Pattern FILE_NAME = Pattern.compile("(.+?)-\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
 
     private final FileSink sink;
-    private final Path directory;
+    private final Location directory;
+    private final boolean isReplacement;
     private final FileSinkLock lock;
     private final FileRewind rewind;
     private final RecordEncoder encoder;
@@ -68,23 +55,24 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
     private Columns columns = Columns.NONE;
 
     /** @param directory that of the sink, or the hidden folder of a replacement */
-    private FileSinkWriter(FileSink sink, Path directory, String id, FileSinkLock lock) {
+    private FileSinkWriter(FileSink sink, Location directory, String id, FileSinkLock lock) {
         this.sink = sink;
         this.directory = directory;
+        this.isReplacement = !directory.equals(sink.location());
         this.lock = lock;
         this.encoder = new RecordEncoder(sink);
-        this.rewind = new FileRewind(directory, id);
+        this.rewind = new FileRewind(directory, id, lock);
     }
 
-    static FileSinkWriter open(FileSink sink, Path directory, SinkConnector.Context context) throws IOException {
+    static FileSinkWriter open(FileSink sink, Location directory, SinkConnector.Context context) throws IOException {
         if (sink.format().hasColumns()) {
             // A missing module must be reported before a record is accepted.
             Conversion.writerOf(sink.format());
         }
-        Files.createDirectories(directory);
+
         FileSinkLock lock = FileSinkLock.take(directory, context.id());
         try {
-            new FileSwap(directory, context.id()).end();
+            new FileSwap(directory, context.id(), lock).end();
             FileSinkWriter writer = new FileSinkWriter(sink, directory, context.id(), lock);
             writer.start(context);
             return writer;
@@ -96,7 +84,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
 
     /** Gives the files that a crash has left open their final names. */
     static void finishOpenFiles(FileSink sink, String id, FileSinkLock lock) throws IOException {
-        new FileSinkWriter(sink, sink.directory(), id, lock).finishStored();
+        new FileSinkWriter(sink, sink.location(), id, lock).finishStored();
     }
 
     private void start(SinkConnector.Context context) throws IOException {
@@ -113,7 +101,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
                 positions.merge(partition, last.nextOffset(), Math::max);
             }
         }
-        scan(directory, context.partitions().stream().collect(toMap(Object::toString, each -> each)));
+        scan(context.partitions().stream().collect(toMap(Object::toString, each -> each)));
     }
 
     private Columns declared(Columns known) {
@@ -122,9 +110,9 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
                 : Columns.NONE;
     }
 
-    /** Finishes the files that the disk knows of. After a failed write, only the disk knows which sizes are valid. */
+    /** Finishes the files that the lock knows of. After a failed write, only the lock knows which sizes are valid. */
     private void finishStored() throws IOException {
-        Stored stored = lock.stored();
+        Written stored = lock.stored();
         columns = stored.columns();
         lastFiles.clear();
         stored.entries().forEach(entry -> lastFiles.put(entry.partition(), entry));
@@ -137,20 +125,11 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
         }
     }
 
-    /** Gives a file its final name, without the rest of a failed write. It may already have been renamed, or even removed. */
     private void finish(Entry entry) throws IOException {
-        Path file = directory.resolve(entry.openName());
-        Format conversion = entry.conversion();
-        if (conversion != null) {
+        if (entry.conversion() != null) {
             settleColumns();
-            Conversion.finish(directory, entry, conversion, columns);
-        } else if (Files.exists(file)) {
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                channel.truncate(entry.bytes()).force(true);
-            }
-            Files.move(file, directory.resolve(entry.finalName()), StandardCopyOption.ATOMIC_MOVE);
-            FileSinkLock.force(directory);
         }
+        lock.finish(entry, columns);
     }
 
     private void settleColumns() throws IOException {
@@ -161,19 +140,18 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
                     "The types of the columns {} in {} are guessed from the first values; name the class of the values"
                             + " with value.class{}, or the types with types{}",
                     columns.guessed(),
-                    sink.directory(),
+                    sink.location(),
                     Remedy.inJava("sink(topic, sink, Row.class)").toString(),
                     Remedy.inJava("FileSink.withType").toString());
             columns = settled;
-            log.info("The files in {} have the columns {}", sink.directory(), settled.types());
+            log.info("The files in {} have the columns {}", sink.location(), settled.types());
         }
     }
 
     /** Starts over with a topic that has been created again, unless its files would get the names of existing ones. */
     private void checkTopicId(String connector, String topic, String id) throws IOException {
-        Path file = topicIdFile(directory, topic);
-        // The file is empty if the process was killed while it wrote the id.
-        String stored = Files.exists(file) ? Files.readString(file) : "";
+        Location file = topicIdFile(directory, topic);
+        String stored = String.join("", SinkFiles.lines(file));
         if (stored.equals(id)) {
             return;
         }
@@ -181,7 +159,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
             if (SinkFiles.in(directory).stream()
                     .anyMatch(each -> each.partition().topic().equals(topic))) {
                 throw new IOException("topic " + topic + " was deleted and created again after " + connector
-                        + " had begun to write it to " + sink.directory() + ", so file names would repeat;"
+                        + " had begun to write it to " + sink.location() + ", so file names would repeat;"
                         + " use another directory, or move or delete the files in this one");
             }
             lastFiles.keySet().removeIf(partition -> partition.topic().equals(topic));
@@ -190,35 +168,27 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
                 rewind.forget();
             }
             lock.store(lastFiles.values(), columns);
-            log.info("Topic {} was created again, so the names of the files in {} start over", topic, sink.directory());
+            log.info("Topic {} was created again, so the names of the files in {} start over", topic, sink.location());
         }
-        FileSinkLock.write(file, id.getBytes(StandardCharsets.UTF_8), StandardOpenOption.TRUNCATE_EXISTING);
+        file.write(id.getBytes(StandardCharsets.UTF_8));
     }
 
-    static Path topicIdFile(Path directory, String topic) {
+    static Location topicIdFile(Location directory, String topic) {
         return directory.resolve(".id-" + topic);
     }
 
     /** Advances the positions to the ends of the finished files. Deletes incomplete files. */
-    private void scan(Path folder, Map<String, TopicPartition> partitions) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-            for (Path file : files) {
-                String name = file.getFileName().toString();
-                Matcher matcher = FILE_NAME.matcher(name);
-                if (SinkFiles.FOLDER.matcher(name).matches() && Files.isDirectory(file)) {
-                    scan(file, partitions);
-                } else if (matcher.matches() && matcher.group(2) == null) {
-                    String partition = matcher.group(1);
-                    if (partitions.containsKey(partition)
-                            || partitions.containsKey(partition.replaceFirst("^\\.", ""))) {
-                        Files.deleteIfExists(file);
-                    }
-                } else if (matcher.matches() && partitions.containsKey(matcher.group(1))) {
-                    positions.merge(partitions.get(matcher.group(1)), Long.parseLong(matcher.group(2)) + 1, Math::max);
+    private void scan(Map<String, TopicPartition> partitions) throws IOException {
+        for (Location file : SinkFiles.entries(directory)) {
+            Matcher matcher = FILE_NAME.matcher(file.name());
+            if (matcher.matches() && matcher.group(2) == null) {
+                String partition = matcher.group(1);
+                if (partitions.containsKey(partition) || partitions.containsKey(partition.replaceFirst("^\\.", ""))) {
+                    file.delete();
                 }
+            } else if (matcher.matches() && partitions.containsKey(matcher.group(1))) {
+                positions.merge(partitions.get(matcher.group(1)), Long.parseLong(matcher.group(2)) + 1, Math::max);
             }
-        } catch (NoSuchFileException e) {
-            // Other programs may remove finished files with their folders.
         }
     }
 
@@ -277,7 +247,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
             Map<TopicPartition, Long> offsets, Consumer<Map<TopicPartition, Long>> beforeChange) throws IOException {
         Map<TopicPartition, Long> starts = positionsBefore(offsets);
         beforeChange.accept(starts);
-        Optional<Path> folder = rewind.setAside(starts);
+        Optional<Location> folder = rewind.setAside(starts);
         positions.putAll(starts);
         // The entry names no file. It keeps the position, and shows that the earlier files belong to this sink.
         starts.forEach((partition, start) ->
@@ -286,7 +256,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
                 rewind.firstColumnChange(offsets).map(ColumnChange::before).orElse(columns));
         lock.store(lastFiles.values(), columns);
         rewind.undoColumnChanges(offsets);
-        return folder.map(Path::toString);
+        return folder.map(Location::toString);
     }
 
     @Override
@@ -331,10 +301,10 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
                                 first.getOrDefault(partition, 0L),
                                 0,
                                 0,
-                                sink.extension() + (directory.equals(sink.directory()) ? "" : SinkFiles.NEW),
+                                sink.extension() + (isReplacement ? SinkFiles.NEW : ""),
                                 encoder.isConverted() ? sink.format() : null)
                         : Objects.requireNonNull(lastFiles.get(partition));
-                append(entry, content.getValue().toByteArray());
+                lock.append(entry, content.getValue().toByteArray());
                 lastFiles.put(
                         partition, entry.plus(content.getValue().size(), nextOffsets.getOrDefault(partition, 0L)));
             }
@@ -355,12 +325,9 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
         return starts;
     }
 
-    private void append(Entry entry, byte[] lines) throws IOException {
-        Path file = directory.resolve(entry.openName());
-        if (entry.bytes() > 0 && Files.size(file) != entry.bytes()) {
-            throw new IOException("another program has changed " + file);
-        }
-        FileSinkLock.write(file, lines, StandardOpenOption.APPEND);
+    @Override
+    public Map<TopicPartition, Long> unsavedOffsets() {
+        return lock.unsavedOffsets();
     }
 
     @Override
@@ -386,7 +353,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
 
     /** The disk may be full, for example. The sink is then opened again, and reports which offsets it has written. */
     private RetriableFailure retriable(IOException failure) {
-        return new RetriableFailure("cannot write to " + sink.directory() + ": " + failure.getMessage(), failure);
+        return new RetriableFailure("cannot write to " + sink.location() + ": " + failure.getMessage(), failure);
     }
 
     /** Finishes all files of a replacement, records them even if there are none, and releases the lock. */

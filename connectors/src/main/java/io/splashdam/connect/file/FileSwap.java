@@ -1,10 +1,8 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.file.SinkFiles.Finished;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,133 +10,156 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Exchanges the files of a sink for staged ones (ADR 187). The name of the staging folder in {@code .replacement-ID} says
- * how far the exchange is, so that {@link #resume} can finish it after a crash. The caller holds the lock of the sink.
+ * Exchanges the files of a sink for staged ones (ADR 187). In {@code .replacement-ID}, the staged {@code .written-ID} changes its name to
+ * say how far the exchange is, so that {@link #resume} can finish it after a crash. No folder is renamed, because a bucket cannot do that.
  *
  * <pre>
- *   writing ─ commit ─► complete ─ the old files go to "old" ─► moving ─ the new files go to the directory ─► (none)
+ *   in "writing" ─ commit ─► complete ─ the old files go to "old" ─► moving ─ the new files go to the directory ─► (none)
  *   old ─ the sink continues ─► .replaced-ID
  * </pre>
  */
 final class FileSwap {
     private static final Pattern OPEN_FILE = Pattern.compile("\\.?(.+)-\\d+-\\d{20}\\.tmp(\\.staged)?");
 
-    private final Path directory;
+    private final Location directory;
     private final String id;
-    private final Path work;
-    private final Path complete;
-    private final Path moving;
-    private final Path old;
+    private final FileSinkLock lock;
+    private final Location work;
+    private final Location complete;
+    private final Location moving;
+    private final Location old;
 
-    FileSwap(Path directory, String id) {
+    /** Exists when {@link #old} has all old results. */
+    private final Location oldIsComplete;
+
+    /** Exists when the results of the replacement before this one have been deleted. */
+    private final Location ending;
+
+    FileSwap(Location directory, String id, FileSinkLock lock) {
         this.directory = directory;
         this.id = id;
+        this.lock = lock;
         this.work = directory.resolve(".replacement-" + id);
         this.complete = work.resolve("complete");
         this.moving = work.resolve("moving");
         this.old = work.resolve("old");
+        this.oldIsComplete = work.resolve("old-is-complete");
+        this.ending = work.resolve("ending");
     }
 
     /** Returns the folder to which the new files are written. */
-    Path staging() {
+    Location staging() {
         return work.resolve("writing");
     }
 
     /** Returns the folder with the files that the last replacement has set aside. */
-    Path replaced() {
+    static Location replaced(Location directory, String id) {
         return directory.resolve(".replaced-" + id);
     }
 
     /** Publishes the staged files. */
     void commit() throws IOException {
-        FileSinkLock.force(directory);
-        rename(staging(), complete);
+        directory.force();
+        work.force();
+        rename(staging().resolve(Written.nameOf(id)), complete);
         resume();
     }
 
-    /** Discards staged files that were not committed, and finishes the exchange of those that were. */
+    /** Finishes the exchange of staged files that were committed, and discards those that were not. */
     void resume() throws IOException {
-        SinkFiles.deleteTree(staging());
-        if (Files.exists(complete)) {
+        if (complete.isFile()) {
             removeOldFiles();
             rename(complete, moving);
         }
-        if (Files.exists(moving)) {
+        if (moving.isFile()) {
             addNewFiles();
             SinkFiles.deleteEmptyFolders(directory);
-            SinkFiles.deleteTree(moving);
-            FileSinkLock.force(work);
+            SinkFiles.delete(moving, lock);
+            work.force();
+        }
+        SinkFiles.deleteTree(staging(), lock);
+    }
+
+    /** Deletes the staged files, unless they were committed. */
+    void discard() throws IOException {
+        if (!complete.isFile() && !moving.isFile()) {
+            SinkFiles.deleteTree(staging(), lock);
         }
     }
 
     private void removeOldFiles() throws IOException {
-        Set<String> topics = FileSinkLock.read(directory, id).topics();
+        Set<String> topics = lock.stored().topics();
         List<Finished> files = SinkFiles.in(directory).stream()
                 .filter(file -> topics.contains(file.partition().topic()))
                 .toList();
-        if (Files.exists(old)) {
+        if (oldIsComplete.isFile()) {
             // These files are from an earlier attempt of the same replacement, and must not displace the old results.
             for (Finished file : files) {
-                Files.delete(file.path());
+                SinkFiles.delete(file.location(), lock);
             }
         } else {
-            Path partial = Files.createDirectories(work.resolve("old-partial"));
-            SinkFiles.setAside(files, directory, partial);
-            rename(partial, old);
+            SinkFiles.setAside(files, directory, old, lock);
+            mark(oldIsComplete);
         }
         deleteOpenFiles(topics);
         for (String topic : topics) {
-            Files.deleteIfExists(FileSinkWriter.topicIdFile(directory, topic));
+            SinkFiles.delete(FileSinkWriter.topicIdFile(directory, topic), lock);
         }
-        new FileRewind(directory, id).forget();
-        FileSinkLock.force(directory);
+        new FileRewind(directory, id, lock).forget();
+        directory.force();
     }
 
     /** Deletes what a crash has left of an uncommitted write. A new file can have the same first offset. */
     private void deleteOpenFiles(Set<String> oldTopics) throws IOException {
         Set<String> topics = new HashSet<>(oldTopics);
-        topics.addAll(FileSinkLock.read(complete, id).topics());
-        for (Path entry : SinkFiles.entries(directory)) {
-            Matcher name = OPEN_FILE.matcher(SinkFiles.nameOf(entry));
+        topics.addAll(Written.read(complete).topics());
+        for (Location entry : directory.list()) {
+            Matcher name = OPEN_FILE.matcher(entry.name());
             if (name.matches() && topics.contains(name.group(1))) {
-                SinkFiles.deleteTree(entry);
+                SinkFiles.deleteTree(entry, lock);
             }
         }
     }
 
     private void addNewFiles() throws IOException {
         // The hidden files come first, because they prove that the others belong to this sink.
-        Files.deleteIfExists(FileSinkLock.lockFile(moving, id));
-        for (Path entry : SinkFiles.entries(moving)) {
-            String name = SinkFiles.nameOf(entry);
-            if (name.startsWith(".")) {
-                Files.move(entry, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        Written written = Written.read(moving);
+        lock.store(written.entries(), written.columns());
+        List<String> stateNames =
+                List.of(Written.nameOf(id), FileSinkLock.file(directory, id).name());
+        for (Location entry : staging().list()) {
+            if (entry.name().startsWith(".") && !stateNames.contains(entry.name()) && entry.isFile()) {
+                SinkFiles.move(entry, directory.resolve(entry.name()), lock);
             }
         }
-        FileSinkLock.force(directory);
-        SinkFiles.move(
-                SinkFiles.in(moving, SinkFiles.NEW),
-                moving,
-                directory,
-                name -> name.substring(0, name.length() - SinkFiles.NEW.length()));
+        directory.force();
+        SinkFiles.moveWithout(SinkFiles.NEW, staging(), directory, lock);
     }
 
     /** Ends a replacement, which is no longer repeated. The files that it has set aside displace those of the last one. */
     void end() throws IOException {
-        if (!Files.exists(work)) {
+        if (!work.isFolder()) {
             return;
         }
         resume();
-        if (!SinkFiles.entries(old).isEmpty()) {
-            SinkFiles.deleteTree(replaced());
-            rename(old, replaced());
+        List<Finished> files = SinkFiles.in(old, SinkFiles.OLD);
+        if (!files.isEmpty() && !ending.isFile()) {
+            SinkFiles.deleteTree(replaced(directory, id), lock);
+            directory.force();
+            mark(ending);
         }
-        SinkFiles.deleteTree(work);
-        FileSinkLock.force(directory);
+        SinkFiles.move(files, old, replaced(directory, id), path -> path, lock);
+        SinkFiles.deleteTree(work, lock);
+        directory.force();
     }
 
-    private void rename(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        FileSinkLock.force(work);
+    private void mark(Location file) throws IOException {
+        lock.expectHeld();
+        file.write(new byte[0]);
+    }
+
+    private void rename(Location from, Location to) throws IOException {
+        SinkFiles.move(from, to, lock);
+        work.force();
     }
 }

@@ -1,7 +1,8 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.FileStamp;
+import io.splashdam.broker.storage.Location;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,9 @@ final class FileWatch {
     private static final int FILES_PER_PAUSE_MS = 10;
 
     private static final int BYTES_PER_PAUSE_MS = 100_000;
+
+    /** Each listing of a bucket is a request that costs money. */
+    private static final int MIN_BUCKET_PAUSE_MS = 1000;
 
     private record Look(FileStamp stamp, long unchangedSinceMs, long foundMs) {}
 
@@ -45,18 +49,18 @@ final class FileWatch {
     }
 
     /** Lists the selected files and some others. */
-    FileListing list(List<Path> others) throws IOException {
+    FileListing list(List<Location> others) throws IOException {
         long startMs = files.clock().millis();
         Map<String, Look> found = new HashMap<>();
         SortedMap<String, DataFile> byName = new TreeMap<>();
         // All names are listed first, so that a file which is renamed meanwhile is not found under both names.
         FileSelection.Found selected = selection.find();
-        List<Path> paths = new ArrayList<>(selected.paths());
+        List<Location> paths = new ArrayList<>(selected.paths());
         paths.addAll(others);
-        for (Path path : paths) {
-            FileStamp stamp = FileStamp.at(path);
+        for (Location path : paths) {
+            FileStamp stamp = path.stamp();
             if (stamp != null) {
-                String name = path.normalize().toString();
+                String name = path.normalized();
                 Look look = look(name, stamp);
                 found.put(name, look);
                 long quietMs = Math.max(0, startMs - look.unchangedSinceMs());
@@ -69,12 +73,12 @@ final class FileWatch {
         }
         looks = found;
         hasListed = true;
-        pauseMs = found.size() / FILES_PER_PAUSE_MS;
+        pauseMs = Math.max(files.isInBucket() ? MIN_BUCKET_PAUSE_MS : 0, found.size() / FILES_PER_PAUSE_MS);
         List<String> jobs = selected.jobFolders().stream()
                 .filter(folder -> files.isMirror())
                 .limit(1)
                 .map(folder -> "a job is still writing " + files.pattern() + ", because there is a folder "
-                        + folder.normalize())
+                        + folder.normalized())
                 .toList();
         return new FileListing(byName, listedMs - sameNamesSinceMs, jobs);
     }

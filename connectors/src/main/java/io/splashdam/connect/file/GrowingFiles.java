@@ -1,5 +1,6 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.connect.file.FilePosition.Content;
 import java.io.IOException;
 import java.util.Arrays;
@@ -40,7 +41,7 @@ final class GrowingFiles {
     /** Keeps the checksum of what has been read or checked of a file. */
     void remember(DataFile file, TextFile text, ContentChecksum checksum) throws IOException {
         long length = checksum.length();
-        boolean isLarge = !files.isOnce() && !text.isCompressed() && length >= MIN_FILE_BYTES;
+        boolean isLarge = !files.isOnce() && !files.isInBucket() && !text.isCompressed() && length >= MIN_FILE_BYTES;
         // More text after an unfinished line would be an edit.
         if (isLarge && TextFileReader.followsLineEnd(text, length, files.charset())) {
             ends.put(file.name(), new End(checksum, text.before(length, COMPARED_BYTES)));
@@ -64,7 +65,7 @@ final class GrowingFiles {
     @Nullable
     FilePosition resume(DataFile file, FilePosition position) throws IOException {
         if (ends.containsKey(file.name()) && isSameOrLonger(file.stamp(), position.stamp())) {
-            try (TextFile text = TextFile.open(file.path())) {
+            try (TextFile text = TextFile.open(file.location())) {
                 if (checksumOf(file, text, position.content()) != null) {
                     return checkPiece(file, text, position.in(file, file.size() == position.length()));
                 }

@@ -1,5 +1,6 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.DiskLocation;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,7 +96,7 @@ record LogFile(Path path, long inode, long size, FileTime written) {
      * @throws RetriableFailure if it is no longer at its path
      */
     TextFile open() throws IOException {
-        TextFile content = TextFile.open(path);
+        TextFile content = TextFile.open(new DiskLocation(path));
         try {
             if (!isSameFile(at(path))) {
                 throw new RetriableFailure(path + " was renamed", null);

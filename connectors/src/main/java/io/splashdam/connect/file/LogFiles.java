@@ -1,5 +1,6 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.Schemes;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.pipeline.connector.RepeatingSource;
@@ -35,6 +36,7 @@ public record LogFiles(
         InstantSource clock)
         implements RepeatingSource {
     public LogFiles {
+        Schemes.expectDisk("the path of a log", path);
         rotatedFiles = List.copyOf(rotatedFiles);
         RecordSettings.checkMaxRecordBytes(maxRecordBytes);
         if (rotationWaitMs < 0) {

@@ -1,11 +1,10 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.FileStamp;
+import io.splashdam.broker.storage.Location;
+import io.splashdam.broker.storage.UnavailableException;
 import io.splashdam.connect.file.FilePosition.State;
 import java.io.IOException;
-import java.nio.file.AtomicMoveNotSupportedException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +44,7 @@ final class MovedFiles {
             }
         }
         watched.sort(Comparator.comparingLong(entry -> -entry.getValue().reading()));
-        List<Path> paths = new ArrayList<>();
+        List<Location> paths = new ArrayList<>();
         for (Map.Entry<String, FilePosition> entry : watched) {
             if (paths.size() < MAX_WATCHED_FILES || entry.getValue().state() != State.FINISHED) {
                 paths.add(pathOf(entry.getKey()));
@@ -60,8 +59,13 @@ final class MovedFiles {
     private @Nullable String locate(String name) throws IOException {
         FilePosition position = Objects.requireNonNull(offsets.of(name));
         FileStamp read = position.stamp();
-        FileStamp now = FileStamp.at(pathOf(name));
-        if (contains(name)) {
+        FileStamp now = pathOf(name).stamp();
+        if (files.isInBucket()) {
+            // Another version is a new file if the process was killed between the move and the next commit.
+            if (position.state() != State.FINISHED || read.equals(now)) {
+                return name;
+            }
+        } else if (contains(name)) {
             // Other programs may edit or delete a moved file.
             if (now != null && isSameFile(now, read)) {
                 return name;
@@ -70,8 +74,8 @@ final class MovedFiles {
             return name;
         } else {
             // The process may have been killed between the move and the next commit.
-            for (int number = 0; Files.exists(target(name, number)); number++) {
-                FileStamp moved = FileStamp.at(target(name, number));
+            for (int number = 0; target(name, number).exists(); number++) {
+                FileStamp moved = target(name, number).stamp();
                 if (moved != null && isSameFile(moved, read)) {
                     return rename(name, target(name, number), position);
                 }
@@ -92,55 +96,48 @@ final class MovedFiles {
     /** Moves a file whose records are committed, unless it has changed since they were read. */
     void move(String name) throws IOException {
         FilePosition position = offsets.of(name);
-        Path path = pathOf(name);
+        Location path = pathOf(name);
         if (position == null
                 || position.state() != State.FINISHED
-                || !position.stamp().equals(FileStamp.at(path))) {
+                || !position.stamp().equals(path.stamp())) {
             return;
         }
         int number = 0;
-        while (Files.exists(target(name, number))) {
+        while (target(name, number).exists()) {
             number++;
         }
-        Path target = target(name, number);
+        Location target = target(name, number);
         try {
-            Files.createDirectories(target.toAbsolutePath().getParent());
-            move(path, target);
+            path.moveTo(target);
+        } catch (UnavailableException e) {
+            throw e;
         } catch (IOException e) {
             throw new IOException(
                     name + " cannot be moved to " + target + "; check the permissions of both folders: " + e, e);
         }
-        rename(name, target, position);
-    }
-
-    private static void move(Path path, Path target) throws IOException {
-        try {
-            Files.move(path, target, StandardCopyOption.ATOMIC_MOVE);
-        } catch (AtomicMoveNotSupportedException e) {
-            // The target is on another file system. A partial copy must not be visible under the final name.
-            Path partial = target.resolveSibling("." + target.getFileName() + ".part");
-            Files.copy(path, partial, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
-            Files.delete(path);
+        if (files.isInBucket()) {
+            offsets.remove(name);
+        } else {
+            rename(name, target, position);
         }
     }
 
-    private String rename(String name, Path target, FilePosition position) {
-        String moved = target.normalize().toString();
+    private String rename(String name, Location target, FilePosition position) {
+        String moved = target.normalized();
         offsets.remove(name);
         offsets.put(moved, position);
         return moved;
     }
 
     /** Returns a path in the folder. Later files with the same name get a number. */
-    private Path target(String name, int number) {
-        Path file = pathOf(name).toAbsolutePath().normalize();
-        Path start = files.path().toAbsolutePath().normalize();
-        Path relative = file.startsWith(start) && !file.equals(start) ? start.relativize(file) : file.getFileName();
-        return Objects.requireNonNull(files.folder()).resolve(relative + (number == 0 ? "" : "." + number));
+    private Location target(String name, int number) {
+        Location file = pathOf(name);
+        String relative = file.relativeTo(files.location());
+        String kept = relative == null || relative.isEmpty() ? file.name() : relative;
+        return files.folderLocation().resolve(kept + (number == 0 ? "" : "." + number));
     }
 
-    private Path pathOf(String name) {
-        return files.path().getFileSystem().getPath(name);
+    private Location pathOf(String name) {
+        return files.location().parse(name);
     }
 }

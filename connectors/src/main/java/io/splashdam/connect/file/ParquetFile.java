@@ -1,5 +1,7 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.Location;
+import io.splashdam.connect.file.FilePosition.Content;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.PathFields;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
@@ -10,7 +12,6 @@ import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.time.LineHeader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
@@ -20,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Passes the rows of an open Parquet file to a source's output. Owned by one thread. */
 final class ParquetFile implements AutoCloseable {
-    private final Path path;
+    private final Location location;
     private final FileChannel channel;
-    private final Fingerprint fingerprint;
+
     private final PathFields fields;
     private final JsonLines keys;
     private final int maxRecordBytes;
@@ -33,16 +34,13 @@ final class ParquetFile implements AutoCloseable {
     private boolean hasPassedRow;
 
     /** Opens a file, to continue at a row that is counted from 1. */
-    ParquetFile(Path path, PathFields fields, int maxRecordBytes, long row) throws IOException {
-        this.path = path;
+    ParquetFile(Location location, PathFields fields, int maxRecordBytes, long row) throws IOException {
+        this.location = location;
         this.fields = fields;
         this.keys = new JsonLines(fields.format().key());
         this.maxRecordBytes = maxRecordBytes;
         this.row = row;
-        try (TextFile stored = TextFile.openRaw(path)) {
-            this.fingerprint = Fingerprint.of(stored, stored.storedBytes());
-        }
-        this.channel = TextFile.channel(path);
+        this.channel = TextFile.access(location, location::openOnDisk);
     }
 
     /** Loads the optional module that reads Parquet. */
@@ -63,9 +61,9 @@ final class ParquetFile implements AutoCloseable {
         return row;
     }
 
-    /** Returns the fingerprint of the whole file when it was opened. */
-    Fingerprint fingerprint() {
-        return fingerprint;
+    /** Reads at most {@code maxBytes} of the file as it is stored. */
+    Content content(long maxBytes) throws IOException {
+        return Content.of(TextFile.ofRaw(location, channel), maxBytes);
     }
 
     boolean isAtEnd() {
@@ -101,8 +99,7 @@ final class ParquetFile implements AutoCloseable {
                 throw new BadFormat("has " + json.length + " bytes, more than max.record.bytes=" + maxRecordBytes);
             }
             Parsed parsed = fields.addTo(Objects.requireNonNull(keys.parse(json, List.of())));
-            Header origin = LineHeader.ofRow(
-                    LineHeader.marked(marks.get(), String.valueOf(path.getFileName())), row, !hasPassedRow);
+            Header origin = LineHeader.ofRow(LineHeader.marked(marks.get(), location.name()), row, !hasPassedRow);
             hasPassedRow = true;
             output.offer(
                     sourcePartition,
@@ -116,7 +113,7 @@ final class ParquetFile implements AutoCloseable {
     }
 
     String place() {
-        return path + " row " + row;
+        return location + " row " + row;
     }
 
     @Override

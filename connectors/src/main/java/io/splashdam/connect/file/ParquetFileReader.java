@@ -28,13 +28,19 @@ final class ParquetFileReader implements DataFileReader {
     static @Nullable ParquetFileReader open(
             DataFiles files, PathFields fields, DataFile file, FilePosition from, Supplier<String> marks)
             throws IOException {
-        Content content = Content.stored(file, file.size());
-        if (from.length() > 0 && !content.equals(from.content())) {
-            return null;
+        var rows = new ParquetFile(file.location(), fields, files.maxRecordBytes(), from.line());
+        try {
+            Content content = rows.content(file.size());
+            if (from.length() > 0 && !content.equals(from.content())) {
+                rows.close();
+                return null;
+            }
+            rows.markWith(marks);
+            return new ParquetFileReader(files, file, from, content, rows);
+        } catch (IOException e) {
+            rows.close();
+            throw e;
         }
-        var rows = new ParquetFile(file.path(), fields, files.maxRecordBytes(), from.line());
-        rows.markWith(marks);
-        return new ParquetFileReader(files, file, from, content, rows);
     }
 
     @Override

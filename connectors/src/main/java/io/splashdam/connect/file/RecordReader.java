@@ -67,7 +67,7 @@ final class RecordReader implements AutoCloseable {
     RecordReader(TextFile file, RecordSettings settings, long position, long line, Fingerprint known)
             throws IOException {
         this.file = file;
-        this.fileName = String.valueOf(file.path().getFileName());
+        this.fileName = file.location().name();
         this.settings = settings;
         this.format = settings.format();
         this.buffer = new FileBuffer(file, position, known);
@@ -196,7 +196,7 @@ final class RecordReader implements AutoCloseable {
         isDamaged = true;
         output.reject(
                 sourcePartition,
-                file.path().toString(),
+                file.location().toString(),
                 new byte[0],
                 reason + "; replace it with a complete copy, whose earlier lines can arrive a second time");
         return Result.END;
@@ -271,8 +271,8 @@ final class RecordReader implements AutoCloseable {
         for (int titles = format.skippedLines(); titles > 0 || columns.isEmpty(); titles--) {
             int end = text.end(titles > 0 ? LINES : format, start, from, length);
             if (end < 0 && length == max) {
-                throw new BadHeader(
-                        file.path() + " line " + (lines + 1) + ": there is no header within max.record.bytes=" + max);
+                throw new BadHeader(file.location() + " line " + (lines + 1)
+                        + ": there is no header within max.record.bytes=" + max);
             }
             boolean isBlank = from == length;
             if (isBlank && isComplete && position < from) {
@@ -338,7 +338,7 @@ final class RecordReader implements AutoCloseable {
         try {
             return format.columns(text.toUtf8(header));
         } catch (BadFormat e) {
-            throw new BadHeader(file.path() + " line " + headerLine + ", the header: " + e.getMessage()
+            throw new BadHeader(file.location() + " line " + headerLine + ", the header: " + e.getMessage()
                     + "; check charset and csv.separator, or set csv.skip for title lines"
                     + Remedy.inJava("withCharset, the separator of CsvLines, withSkippedLines"));
         }
@@ -410,7 +410,7 @@ final class RecordReader implements AutoCloseable {
     }
 
     private String place() {
-        return file.path() + " line " + line;
+        return file.location() + " line " + line;
     }
 
     /** Rejects a record that is too long. If it has several lines, as after an unclosed quote, only the first is rejected. */

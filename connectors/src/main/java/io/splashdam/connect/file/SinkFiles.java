@@ -1,22 +1,23 @@
 package io.splashdam.connect.file;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.storage.DiskLocation;
+import io.splashdam.broker.storage.Location;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Finds, moves and deletes the finished files in the directory of a sink, and in its folders for dates. */
 final class SinkFiles {
@@ -29,27 +30,28 @@ final class SinkFiles {
     /** Matches the names of the folders for dates. */
     static final Pattern FOLDER = Pattern.compile("record_[a-z]+=.*");
 
+    /** The files are in at most two folders. */
+    private static final int MAX_DEPTH = 3;
+
     private static final String NAME = "(.+)-(\\d{1,9})-(\\d{20})-(\\d{20})\\.[a-zA-Z0-9]+";
 
     /** Describes a file by its name. */
-    record Finished(Path path, TopicPartition partition, long firstOffset, long lastOffset) {}
+    record Finished(Location location, TopicPartition partition, long firstOffset, long lastOffset) {}
 
     private SinkFiles() {}
 
     /** Returns the visible files of all sinks. */
-    static List<Finished> in(Path directory) throws IOException {
+    static List<Finished> in(Location directory) throws IOException {
         return in(directory, "");
     }
 
     /** Returns the files whose names have a suffix after their extension. */
-    static List<Finished> in(Path directory, String suffix) throws IOException {
+    static List<Finished> in(Location directory, String suffix) throws IOException {
         Pattern names = Pattern.compile(NAME + Pattern.quote(suffix));
         List<Finished> files = new ArrayList<>();
-        for (Path entry : entries(directory)) {
-            Matcher name = names.matcher(nameOf(entry));
-            if (FOLDER.matcher(nameOf(entry)).matches() && Files.isDirectory(entry)) {
-                files.addAll(in(entry, suffix));
-            } else if (name.matches()) {
+        for (Location entry : entries(directory)) {
+            Matcher name = names.matcher(entry.name());
+            if (name.matches()) {
                 var partition = new TopicPartition(name.group(1), Integer.parseInt(name.group(2)));
                 files.add(new Finished(entry, partition, Long.parseLong(name.group(3)), Long.parseLong(name.group(4))));
             }
@@ -57,49 +59,82 @@ final class SinkFiles {
         return files;
     }
 
-    /** Returns what a directory contains, or nothing if it does not exist. */
-    static List<Path> entries(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        } catch (NoSuchFileException e) {
-            return List.of();
-        }
+    /** Returns what a directory and its folders for dates contain. A folder precedes its content. */
+    static List<Location> entries(Location directory) throws IOException {
+        return sorted(directory.list(MAX_DEPTH, SinkFiles::isDateFolder));
     }
 
-    static String nameOf(Path path) {
-        return String.valueOf(path.getFileName());
+    private static boolean isDateFolder(Location entry) {
+        return FOLDER.matcher(entry.name()).matches();
+    }
+
+    private static List<Location> sorted(List<Location> entries) {
+        return entries.stream().sorted(Comparator.comparing(Location::toString)).toList();
+    }
+
+    /** Returns the lines of a small file, or none if it does not exist. */
+    static List<String> lines(Location file) throws IOException {
+        byte[] content = file.read();
+        return content == null
+                ? List.of()
+                : new String(content, StandardCharsets.UTF_8).lines().toList();
+    }
+
+    /** Replaces the lines of a file atomically. */
+    static void replace(Location file, List<String> lines) throws IOException {
+        file.write(lines.stream()
+                .map(line -> line + "\n")
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8));
     }
 
     /** Moves files to the same folders of a hidden directory, under names that readers do not take for results. */
-    static void setAside(List<Finished> files, Path from, Path to) throws IOException {
-        move(files, from, to, name -> name + OLD);
+    static void setAside(List<Finished> files, Location from, Location to, FileSinkLock lock) throws IOException {
+        move(files, from, to, path -> path + OLD, lock);
     }
 
-    /** Moves files to the same folders of another directory. The new names are on the disk when the method returns. */
-    static void move(List<Finished> files, Path from, Path to, UnaryOperator<String> rename) throws IOException {
-        Set<Path> changed = new TreeSet<>();
+    /** Moves files to the same folders of another directory, and removes a suffix. */
+    static void moveWithout(String suffix, Location from, Location to, FileSinkLock lock) throws IOException {
+        move(in(from, suffix), from, to, path -> path.substring(0, path.length() - suffix.length()), lock);
+    }
+
+    /** Moves files to the same folders of another directory. The new names are durable when the method returns. */
+    static void move(List<Finished> files, Location from, Location to, UnaryOperator<String> rename, FileSinkLock lock)
+            throws IOException {
+        Set<Location> changed = new LinkedHashSet<>();
         for (Finished file : files) {
-            Path relative = from.relativize(file.path());
-            Path target = to.resolve(relative).resolveSibling(rename.apply(nameOf(relative)));
-            Files.createDirectories(target.resolveSibling(""));
-            Files.move(file.path(), target, StandardCopyOption.ATOMIC_MOVE);
-            changed.addAll(List.of(from, to, to.resolve("..")));
-            for (Path folder = relative.getParent(); folder != null; folder = folder.getParent()) {
+            String relative = Objects.requireNonNull(file.location().relativeTo(from));
+            move(file.location(), to.resolve(rename.apply(relative)), lock);
+            changed.addAll(List.of(from, to, to.parent()));
+            for (int slash = relative.indexOf('/'); slash >= 0; slash = relative.indexOf('/', slash + 1)) {
+                String folder = relative.substring(0, slash);
                 changed.addAll(List.of(from.resolve(folder), to.resolve(folder)));
             }
         }
-        for (Path folder : changed) {
-            FileSinkLock.force(folder);
+        for (Location folder : changed) {
+            folder.force();
         }
     }
 
-    /** Deletes the folders for dates that have no files. */
-    static void deleteEmptyFolders(Path directory) throws IOException {
-        for (Path entry : entries(directory)) {
-            if (FOLDER.matcher(nameOf(entry)).matches() && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                deleteEmptyFolders(entry);
+    static void move(Location file, Location target, FileSinkLock lock) throws IOException {
+        lock.expectHeld();
+        file.moveTo(target);
+    }
+
+    static void delete(Location file, FileSinkLock lock) throws IOException {
+        lock.expectHeld();
+        file.delete();
+    }
+
+    /** Deletes the folders for dates that have no files. A bucket has no such folders. */
+    static void deleteEmptyFolders(Location directory) throws IOException {
+        List<Location> entries = directory instanceof DiskLocation ? entries(directory) : List.of();
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            if (entries.get(i) instanceof DiskLocation entry
+                    && isDateFolder(entry)
+                    && Files.isDirectory(entry.path(), LinkOption.NOFOLLOW_LINKS)) {
                 try {
-                    Files.deleteIfExists(entry);
+                    entry.delete();
                 } catch (DirectoryNotEmptyException e) {
                     // The folder is still needed.
                 }
@@ -107,15 +142,14 @@ final class SinkFiles {
         }
     }
 
-    /** Deletes a file, or a directory with its content, if it exists. */
-    static void deleteTree(Path root) throws IOException {
-        if (!Files.exists(root)) {
-            return;
+    /** Deletes a folder with its content, if it exists. On a disk, it can also be a file. */
+    static void deleteTree(Location root, FileSinkLock lock) throws IOException {
+        List<Location> entries = sorted(root.list(Location.ANY_DEPTH, any -> true));
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            delete(entries.get(i), lock);
         }
-        try (Stream<Path> paths = Files.walk(root)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+        if (root instanceof DiskLocation) {
+            root.delete();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.connect.file;
 
+import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.connect.file.TableReading.Kind;
 import io.splashdam.connect.file.TableReading.Phase;
 import io.splashdam.connect.format.RecordFormat;
@@ -148,8 +149,8 @@ final class TableFileSource implements Source {
 
     /** Returns true if a file has become shorter, or ends within a line, as it does when a writer with a buffer pauses. */
     private boolean looksUnfinished(DataFile file, @Nullable FilePosition before) throws IOException {
-        if (!(files.format() instanceof RecordFormat)) {
-            // The reader of Parquet knows whether a file is complete.
+        if (!(files.format() instanceof RecordFormat) || files.isInBucket()) {
+            // The reader of Parquet knows whether a file is complete, and an object always is.
             return false;
         }
         boolean isShorter = before != null && file.size() < before.length();

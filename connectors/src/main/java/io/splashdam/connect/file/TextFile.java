@@ -1,6 +1,7 @@
 package io.splashdam.connect.file;
 
 import com.github.luben.zstd.ZstdIOException;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.EOFException;
 import java.io.FilterInputStream;
@@ -8,11 +9,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.zip.ZipException;
@@ -24,26 +23,27 @@ import org.jspecify.annotations.Nullable;
  */
 final class TextFile implements AutoCloseable {
 
-    private final Path path;
-    private final FileChannel channel;
+    private final Location location;
+    private final SeekableByteChannel channel;
     private final @Nullable Compression compression;
     private @Nullable InputStream decompressed;
     private long decompressedPosition;
     private boolean isIncomplete;
     private @Nullable Fingerprint limit;
     private boolean isTruncated;
+    private @Nullable IOException failure;
 
     /** Thrown if the user has no permission to read a file. */
     static final class Unreadable extends IOException {
         private static final long serialVersionUID = 1L;
 
-        Unreadable(Path path, AccessDeniedException cause) {
-            super(path + " is not readable for this user; change its permissions", cause);
+        Unreadable(AccessDeniedException cause) {
+            super(cause.getFile() + " is not readable for this user; change its permissions", cause);
         }
     }
 
-    private TextFile(Path path, FileChannel channel, @Nullable Compression compression) {
-        this.path = path;
+    private TextFile(Location location, SeekableByteChannel channel, @Nullable Compression compression) {
+        this.location = location;
         this.channel = channel;
         this.compression = compression;
     }
@@ -53,10 +53,10 @@ final class TextFile implements AutoCloseable {
      *
      * @throws RetriableFailure if the file no longer exists, because another one may replace it
      */
-    static TextFile open(Path path) throws IOException {
-        FileChannel channel = channel(path);
+    static TextFile open(Location location) throws IOException {
+        SeekableByteChannel channel = access(location, location::open);
         try {
-            return new TextFile(path, channel, Compression.of(channel));
+            return new TextFile(location, channel, access(location, () -> Compression.of(channel)));
         } catch (IOException e) {
             channel.close();
             throw e;
@@ -64,22 +64,32 @@ final class TextFile implements AutoCloseable {
     }
 
     /** Opens the file as it is stored, also when it is compressed. */
-    static TextFile openRaw(Path path) throws IOException {
-        return new TextFile(path, channel(path), null);
+    static TextFile openRaw(Location location) throws IOException {
+        return ofRaw(location, access(location, location::open));
     }
 
-    static FileChannel channel(Path path) throws IOException {
+    /** Takes over the channel of a file that is read as it is stored. */
+    static TextFile ofRaw(Location location, SeekableByteChannel channel) {
+        return new TextFile(location, channel, null);
+    }
+
+    interface Access<T> {
+        T call() throws IOException;
+    }
+
+    /** Opens or reads a file, and explains why it is gone or unreadable. */
+    static <T> T access(Location location, Access<T> access) throws IOException {
         try {
-            return FileChannel.open(path, StandardOpenOption.READ);
+            return access.call();
         } catch (NoSuchFileException e) {
-            throw new RetriableFailure(path + " was removed while it was being opened", e);
+            throw new RetriableFailure(location + " was removed or replaced while it was being read", e);
         } catch (AccessDeniedException e) {
-            throw new Unreadable(path, e);
+            throw new Unreadable(e);
         }
     }
 
-    Path path() {
-        return path;
+    Location location() {
+        return location;
     }
 
     boolean isCompressed() {
@@ -142,10 +152,14 @@ final class TextFile implements AutoCloseable {
     }
 
     private void readStored(ByteBuffer into, long position) throws IOException {
-        int before = into.position();
-        while (into.hasRemaining() && channel.read(into, position + into.position() - before) > 0) {
+        channel.position(position);
+        while (into.hasRemaining() && readChannel(into) > 0) {
             // Continue until the buffer is full or the file ends.
         }
+    }
+
+    private int readChannel(ByteBuffer into) throws IOException {
+        return access(location, () -> channel.read(into));
     }
 
     /** Compares the last piece after reading, so that no truncation can come between the comparison and the read. */
@@ -166,6 +180,7 @@ final class TextFile implements AutoCloseable {
             while (decompressedPosition == position + read && into.hasRemaining()) {
                 int count = in.read(into.array(), into.arrayOffset() + into.position(), into.remaining());
                 if (count <= 0) {
+                    expectNoFailure();
                     return;
                 }
                 into.position(into.position() + count);
@@ -183,6 +198,13 @@ final class TextFile implements AutoCloseable {
         }
     }
 
+    /** Java's gzip takes any failure between two members of a file for the end of that file. */
+    private void expectNoFailure() throws IOException {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
     /** Skips forward, or begins again for an earlier position. Stops at the end of a shorter file. */
     private InputStream decompressedAt(long position) throws IOException {
         InputStream in = decompressed;
@@ -190,13 +212,7 @@ final class TextFile implements AutoCloseable {
             isIncomplete = false;
             closeDecompressed();
             channel.position(0);
-            in = Objects.requireNonNull(compression)
-                    .decompress(new FilterInputStream(Channels.newInputStream(channel)) {
-                        @Override
-                        public void close() {
-                            // The next stream needs the channel.
-                        }
-                    });
+            in = Objects.requireNonNull(compression).decompress(new StoredBytes());
             decompressed = in;
             decompressedPosition = 0;
         }
@@ -229,6 +245,34 @@ final class TextFile implements AutoCloseable {
         if (decompressed != null) {
             decompressed.close();
             decompressed = null;
+        }
+    }
+
+    /** Passes the bytes of the channel to a decompressor. */
+    private final class StoredBytes extends FilterInputStream {
+        StoredBytes() {
+            super(Channels.newInputStream(channel));
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            try {
+                return readChannel(ByteBuffer.wrap(bytes, from, length));
+            } catch (IOException e) {
+                failure = e;
+                throw e;
+            }
+        }
+
+        @Override
+        public void close() {
+            // The next stream needs the channel.
         }
     }
 }

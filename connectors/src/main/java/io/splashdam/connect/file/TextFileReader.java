@@ -49,7 +49,7 @@ final class TextFileReader implements DataFileReader {
             Supplier<String> marks,
             GrowingFiles growing)
             throws IOException {
-        TextFile text = TextFile.open(file.path());
+        TextFile text = TextFile.open(file.location());
         try {
             ContentChecksum known = growing.checksumOf(file, text, from.content());
             ContentChecksum checksum = known != null ? known : verify(text, from.content(), files);
@@ -96,7 +96,7 @@ final class TextFileReader implements DataFileReader {
 
     /** Returns true if an uncompressed file ends within a line. */
     static boolean endsWithinLine(DataFile file, @Nullable Charset charset) throws IOException {
-        try (TextFile text = TextFile.open(file.path())) {
+        try (TextFile text = TextFile.open(file.location())) {
             TextEncoding encoding = encoding(text, charset);
             if (text.isCompressed() || file.size() < encoding.unitBytes()) {
                 return false;

@@ -36,7 +36,7 @@ final class WholeFileReader implements DataFileReader {
         boolean fits = file.size() <= files.maxRecordBytes();
         byte[] value = new byte[fits ? (int) file.size() : 0];
         Content content;
-        try (TextFile stored = TextFile.openRaw(file.path())) {
+        try (TextFile stored = TextFile.openRaw(file.location())) {
             stored.read(ByteBuffer.wrap(value), 0);
             content = Content.stored(file, file.size());
         } catch (RetriableFailure e) {
@@ -46,7 +46,7 @@ final class WholeFileReader implements DataFileReader {
             return Result.CHANGED;
         }
         if (fits) {
-            byte[] key = String.valueOf(file.path().getFileName()).getBytes(UTF_8);
+            byte[] key = file.location().name().getBytes(UTF_8);
             output.offer(file.name(), SourceRecord.of(key, value).with(LineHeader.ofMark(marks.get())), file::name);
         } else {
             String reason = "has " + file.size() + " bytes, more than max.record.bytes=" + files.maxRecordBytes();

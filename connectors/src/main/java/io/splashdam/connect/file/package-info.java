@@ -5,7 +5,7 @@
  *   DataFiles ─► EventFileSource ── FileComparison: which files were edited ── Export: which records are new ──┐
  *            └─► TableFileSource ── TableReading: which rows have changed ─────────────────────────────────────┴─► DataFileReader
  *   LogFiles ─► TailSource ── LogScan: which files are next ── LogIdentity: which file is which ─► RecordReader
- *   FileSink ─► FileSinkWriter: append to an open file, force, rename; FileRewind: set the latest files aside
+ *   FileSink ─► FileSinkWriter ── FileSinkLock: the open files, for a disk or a bucket; FileRewind: set the latest files aside
  *   FileSink ─► FileReplacement: write all files to a hidden folder ─► FileSwap: exchange them for the old ones
  * </pre>
  *

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.connect.InterceptedFileSystem;
 import io.splashdam.connect.InterceptedFileSystem.Call;
 import io.splashdam.connect.TestSource;

@@ -6,6 +6,7 @@ import io.splashdam.broker.config.ClusterConfig;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.peer.ControlPlane;
+import io.splashdam.broker.storage.Schemes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ public final class NodeBuilder {
     private @Nullable Duration timeout;
 
     NodeBuilder(Path directory) {
-        this.directory = directory;
+        this.directory = Schemes.expectDisk("the data directory", directory);
     }
 
     /** Sets {@code node.id}, which must be unique in a cluster. The default is 1. */

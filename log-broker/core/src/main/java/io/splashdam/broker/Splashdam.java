@@ -8,6 +8,7 @@ import io.splashdam.broker.local.TopicAdmin;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.peer.ControlPlane;
+import io.splashdam.broker.storage.Schemes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -72,6 +73,7 @@ public final class Splashdam implements AutoCloseable {
      * @throws UncheckedIOException as for {@link #open(Path)}
      */
     public static Splashdam open(Path directory, Map<String, String> settings) {
+        Schemes.expectDisk("the data directory", directory);
         try {
             return ready(
                     Broker.start(

@@ -63,6 +63,7 @@ class ArchitectureTest {
                     "cluster",
                     "cluster.security",
                     "graph",
+                    "storage",
                     "failure"));
 
     /** Packages without I/O, threads, clocks and random numbers. */

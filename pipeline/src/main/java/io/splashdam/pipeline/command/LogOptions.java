@@ -91,7 +91,9 @@ final class LogOptions {
 
     /** Returns the default of {@code state.dir} for the value of {@code --embedded}. */
     static Path stateDirectory(@Nullable String embedded) {
-        return embedded == null ? Path.of("splashdam-streams") : Path.of(embedded, "streams");
+        return embedded == null
+                ? Path.of("splashdam-streams")
+                : PipelineSettings.diskPath("embedded", embedded).resolve("streams");
     }
 
     @Nullable

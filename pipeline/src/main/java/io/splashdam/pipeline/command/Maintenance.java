@@ -70,7 +70,7 @@ public final class Maintenance {
         var connect = new ConnectOptions().withFile(logOptions.clientFile());
         Optional.ofNullable(bootstrap).ifPresent(connect::bootstrap);
         ResetReport report = onLog(
-                embedded == null ? null : Path.of(embedded),
+                embedded == null ? null : PipelineSettings.diskPath("embedded", embedded),
                 Map.of(),
                 connect,
                 log -> operation.onApplication(
@@ -85,7 +85,7 @@ public final class Maintenance {
             if (!setting.startsWith("state.dir=")) {
                 throw CommandFailure.usage("--set " + setting + " has no effect without FILE", "only state.dir has");
             }
-            directory = Path.of(setting.substring("state.dir=".length()));
+            directory = PipelineSettings.diskPath("state.dir", setting.substring("state.dir=".length()));
         }
         return directory;
     }

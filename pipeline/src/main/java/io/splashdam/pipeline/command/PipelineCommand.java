@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.command;
 
+import io.splashdam.broker.storage.Location;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
@@ -119,12 +120,16 @@ abstract class PipelineCommand implements Runnable {
     }
 
     /** Returns the directory of a savepoint, which is the command's own parameter. */
-    final Path directory(@Nullable String parsed) {
+    final Location directory(@Nullable String parsed) {
         String directory = origin.parameter(parsed);
         if (directory == null || Files.isRegularFile(Path.of(directory))) {
             throw usage("the DIR of the savepoint is needed as the last parameter");
         }
-        return Path.of(directory);
+        try {
+            return Location.of(Path.of(directory));
+        } catch (IllegalArgumentException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        }
     }
 
     /** Returns a failure that refers to the help of this command. */

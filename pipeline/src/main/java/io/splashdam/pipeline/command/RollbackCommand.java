@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.command;
 
+import io.splashdam.broker.storage.Location;
 import io.splashdam.pipeline.savepoint.RollbackOperation;
 import io.splashdam.shell.Terminal;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -52,7 +52,7 @@ public final class RollbackCommand extends PipelineCommand {
 
     @Override
     void execute() {
-        Path directory = directory(parsedDirectory);
+        Location directory = directory(parsedDirectory);
         maintain(
                 maintenance,
                 new RollbackOperation(directory, new TreeSet<>(kept), new TreeSet<>(skipped), !isExecuted));

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.command;
 
+import io.splashdam.broker.storage.Location;
 import io.splashdam.pipeline.savepoint.SavepointOperation;
 import io.splashdam.shell.Terminal;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +17,11 @@ import picocli.CommandLine.Parameters;
             ""
         })
 public final class SavepointCommand extends PipelineCommand {
-    @Parameters(arity = "0..1", hideParamSyntax = true, paramLabel = "DIR", description = "A new or empty directory.")
+    @Parameters(
+            arity = "0..1",
+            hideParamSyntax = true,
+            paramLabel = "DIR",
+            description = "A new or empty directory, or s3://BUCKET/PREFIX.")
     private @Nullable String parsedDirectory;
 
     @Mixin
@@ -29,7 +33,7 @@ public final class SavepointCommand extends PipelineCommand {
 
     @Override
     void execute() {
-        Path directory = directory(parsedDirectory);
+        Location directory = directory(parsedDirectory);
         maintain(maintenance, new SavepointOperation(directory));
         terminal.err().println("the savepoint in " + directory + " is complete");
     }

@@ -1,6 +1,8 @@
 package io.splashdam.pipeline.connector;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import java.io.IOException;
+import java.util.Map;
 
 /** Collects the records of several writes before readers of the target see them, as in a file. Used by one thread only. */
 public interface BufferingSink extends Sink {
@@ -12,4 +14,12 @@ public interface BufferingSink extends Sink {
      * @return true if nothing is left to complete
      */
     boolean complete(long nowMs, boolean isForced) throws IOException;
+
+    /**
+     * Returns the first offset of each partition that a crash would lose, because it becomes durable only when it is completed. The
+     * consumer group of the sink does not advance beyond these offsets. Such a sink must store its {@link #positions}.
+     */
+    default Map<TopicPartition, Long> unsavedOffsets() {
+        return Map.of();
+    }
 }

@@ -26,7 +26,7 @@ public interface Sink extends AutoCloseable {
 
     /**
      * Writes the records atomically if the target supports it. When the method returns, the records are durable in the
-     * target.
+     * target, except for {@link BufferingSink#unsavedOffsets}.
      *
      * @param records may be empty, if only the offsets change
      * @param nextOffsets the offsets to continue from after this call, by partition. It may contain partitions that

@@ -4,6 +4,7 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.ConfigProviders;
 import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.storage.Schemes;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.state.remedy.Remedy;
@@ -130,9 +131,12 @@ public record PipelineSettings(
         if (app != null) {
             left.putIfAbsent("application.id", app.substring(app.lastIndexOf('.') + 1));
         }
+        if (left.containsKey("state.dir")) {
+            diskPath("state.dir", left.get("state.dir"));
+        }
         return new PipelineSettings(
                 paths(classpath == null ? "" : classpath),
-                embedded == null ? null : Path.of(embedded),
+                embedded == null ? null : diskPath("embedded", embedded),
                 bootstrap,
                 listen == null ? null : port(listen),
                 http,
@@ -287,5 +291,14 @@ public record PipelineSettings(
 
     public static PipelineException usage(String what) {
         return new PipelineException(Reason.INVALID, what);
+    }
+
+    /** Returns the value of a key that cannot name a bucket. */
+    public static Path diskPath(String key, String value) {
+        try {
+            return Schemes.expectDisk(key, Path.of(value));
+        } catch (IllegalArgumentException e) {
+            throw usage(String.valueOf(e.getMessage()));
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.failure.FormatVersion;
+import io.splashdam.broker.storage.UnavailableException;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.reset.Journal;
@@ -86,7 +87,7 @@ abstract class Archive {
                 }
             }
         } catch (IOException e) {
-            throw damaged(FailureText.of(e));
+            throw unreadable(e);
         }
     }
 
@@ -121,7 +122,7 @@ abstract class Archive {
             }
             return manifest;
         } catch (IOException e) {
-            throw damaged(FailureText.of(e));
+            throw unreadable(e);
         }
     }
 
@@ -134,6 +135,15 @@ abstract class Archive {
     private PipelineException damaged(String problem) {
         return new PipelineException(
                 Reason.FAILED, this + " is damaged or incomplete: " + problem + "; use an intact savepoint");
+    }
+
+    PipelineException unreadable(IOException cause) {
+        return cause instanceof UnavailableException
+                ? new PipelineException(
+                        Reason.FAILED,
+                        this + " cannot be read now: " + cause.getMessage() + "; repeat the command",
+                        cause)
+                : damaged(FailureText.of(cause));
     }
 
     PipelineException unwritable(IOException cause) {

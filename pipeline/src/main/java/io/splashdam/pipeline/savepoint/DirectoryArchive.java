@@ -1,51 +1,61 @@
 package io.splashdam.pipeline.savepoint;
 
+import io.splashdam.broker.storage.Location;
+import io.splashdam.broker.storage.Upload;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import java.io.BufferedOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** Keeps the files of a savepoint in a directory that only its owner can read. */
+/** Keeps the files of a savepoint in a bucket, or in a directory that only its owner can read. */
 final class DirectoryArchive extends Archive {
-    private static final String PARTIAL = "partial.records";
+    private static final String INCOMPLETE_FILES = "\\d+\\.records(\\.tmp)?|manifest\\.tmp";
 
-    private final Path directory;
+    private final Location directory;
     private int files;
 
-    DirectoryArchive(Path directory) {
+    DirectoryArchive(Location directory) {
         this.directory = directory;
     }
 
     /** Creates the directory, or removes what an interrupted savepoint has left in it. */
     void prepare() {
-        try (Stream<Path> list = Files.list(Files.createDirectories(directory))) {
-            List<Path> found = list.toList();
-            if (!found.stream().allMatch(file -> file.getFileName().toString().matches("(\\d+|partial)\\.records"))) {
+        try {
+            List<Location> found = directory.list();
+            if (!found.stream().allMatch(file -> file.name().matches(INCOMPLETE_FILES))) {
                 throw new PipelineException(
                         Reason.CONFLICT, directory + " already has a savepoint or other files; name a new directory");
             }
-            for (Path file : found) {
-                Files.delete(file);
+            for (Location file : found) {
+                file.delete();
             }
-            if (isPosix()) {
-                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+            Path path = directory.diskPath();
+            if (path != null && isPosix(Files.createDirectories(path))) {
+                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
             }
         } catch (IOException e) {
             throw unwritable(e);
         }
     }
 
-    private boolean isPosix() {
-        return directory.getFileSystem().supportedFileAttributeViews().contains("posix");
+    void expectDirectory() {
+        try {
+            if (!directory.isFolder()) {
+                throw new PipelineException(Reason.NOT_FOUND, this + ": there is no such directory; check the path");
+            }
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     @Override
@@ -55,19 +65,17 @@ final class DirectoryArchive extends Archive {
 
     @Override
     OutputStream create(String name) throws IOException {
-        FileOutputStream file = new FileOutputStream(directory.resolve(PARTIAL).toFile());
+        Upload file = directory.resolve(name).create();
         return new BufferedOutputStream(file) {
             @Override
             public void close() throws IOException {
                 try (file) {
                     flush();
-                    file.getFD().sync();
+                    file.publish();
                 }
-                Files.move(directory.resolve(PARTIAL), directory.resolve(name));
-                if (isPosix()) {
-                    try (FileChannel entries = FileChannel.open(directory)) {
-                        entries.force(true);
-                    }
+                Path path = directory.diskPath();
+                if (path == null || isPosix(path)) {
+                    directory.force();
                 }
             }
         };
@@ -75,7 +83,7 @@ final class DirectoryArchive extends Archive {
 
     @Override
     InputStream open(String name) throws IOException {
-        return Files.newInputStream(directory.resolve(name));
+        return directory.resolve(name).newInputStream();
     }
 
     @Override

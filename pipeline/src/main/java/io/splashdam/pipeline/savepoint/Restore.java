@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
@@ -25,8 +26,6 @@ import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetState;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -72,17 +71,15 @@ final class Restore {
     private final Set<String> uncorrected = new TreeSet<>();
 
     Restore(Request request, RollbackOperation operation) {
-        Path directory = operation.directory();
-        if (!Files.isDirectory(directory)) {
-            throw new PipelineException(
-                    Reason.NOT_FOUND, "savepoint " + directory + ": there is no such directory; check the path");
-        }
+        Location directory = operation.directory();
+        DirectoryArchive archive = new DirectoryArchive(directory);
+        archive.expectDirectory();
         this.cluster = request.cluster();
         this.request = request;
         this.operation = operation;
         this.graph = request.graphWithAnnouncedOutputs();
         this.applications = graph.parts(Part::isApplication);
-        this.copier = new Copier(cluster, new DirectoryArchive(directory), request.progress());
+        this.copier = new Copier(cluster, archive, request.progress());
         copier.progress().accept("verifying " + directory);
         this.manifest = copier.archive().verify();
     }

@@ -1,14 +1,14 @@
 package io.splashdam.pipeline.savepoint;
 
+import io.splashdam.broker.storage.Location;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.RollbackOptions;
 import io.splashdam.pipeline.reset.Operation;
 import io.splashdam.pipeline.reset.Request;
-import java.nio.file.Path;
 import java.util.Set;
 
 /** Describes a return to a savepoint. {@link RollbackOptions} explains the choices. */
-public record RollbackOperation(Path directory, Set<String> kept, Set<String> skipped, boolean isDryRun)
+public record RollbackOperation(Location directory, Set<String> kept, Set<String> skipped, boolean isDryRun)
         implements Operation {
     @Override
     public ResetReport run(Request request) {

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.savepoint;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.storage.Location;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.ResetReport;
@@ -19,7 +20,6 @@ import io.splashdam.pipeline.reset.TopicOwners;
 import io.splashdam.pipeline.task.Withdrawal;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,7 @@ final class Savepoint {
     }
 
     /** Writes a savepoint of all applications. */
-    static ResetReport write(Request request, Path directory) {
+    static ResetReport write(Request request, Location directory) {
         Cluster cluster = request.cluster();
         PartGraph graph = request.graphWithAnnouncedOutputs();
         if (graph.parts(Part::isApplication).stream()

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.storage.UnavailableException;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
@@ -353,7 +354,7 @@ public abstract class ConnectorTask implements Runnable {
             if (error != null && clock.millis() - openedMs - RECOVERY_MS > settings.commitIntervalMs()) {
                 onCommitted();
             }
-        } catch (RetriableFailure | CommitFailure e) {
+        } catch (RetriableFailure | UnavailableException | CommitFailure e) {
             retry(e);
         } catch (IOException | RuntimeException | Error e) {
             // Errors are caught too: otherwise the thread would end without a report.

@@ -47,6 +47,9 @@ public final class SinkProgress {
     /** The offsets before which the target has all records. */
     private final Map<TopicPartition, Long> written = new HashMap<>();
 
+    /** The offsets before which the open sink has received all records. It may not have saved them yet. */
+    private final Map<TopicPartition, Long> received = new HashMap<>();
+
     private final Map<TopicPartition, Long> firstOffsets = new HashMap<>();
     private final Map<TopicPartition, OmittedOffsets> omitted = new HashMap<>();
 
@@ -220,6 +223,34 @@ public final class SinkProgress {
         commit(unchanged, nextOffsets);
     }
 
+    /**
+     * Commits that the sink has received the records before some offsets, as far as it has saved them.
+     *
+     * @param nextOffsets is empty if the sink has only saved earlier records
+     * @param unsaved see {@link io.splashdam.pipeline.connector.BufferingSink#unsavedOffsets}
+     */
+    void commitSaved(Map<TopicPartition, Long> nextOffsets, Map<TopicPartition, Long> unsaved) {
+        received.putAll(nextOffsets);
+        Map<TopicPartition, Long> saved = new HashMap<>(received);
+        saved.putAll(unsaved);
+        saved.entrySet().removeAll(written.entrySet());
+        if (!saved.isEmpty()) {
+            commit(saved);
+        }
+    }
+
+    /** Returns the offsets before which the target or the open sink has all records. */
+    Map<TopicPartition, Long> received() {
+        Map<TopicPartition, Long> offsets = new HashMap<>(written);
+        offsets.putAll(received);
+        return offsets;
+    }
+
+    /** Returns true if the record at an offset is not read again after a failure. */
+    boolean isCommitted(TopicPartition partition, long offset) {
+        return offset < written.getOrDefault(partition, 0L);
+    }
+
     /** Commits that the target has the records before these offsets. */
     void commit(Map<TopicPartition, Long> nextOffsets) {
         commit(nextOffsets, nextOffsets);
@@ -240,7 +271,8 @@ public final class SinkProgress {
     private void commit(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> limits) {
         Map<TopicPartition, Commit> commits = new HashMap<>();
         offsets.forEach((partition, offset) -> {
-            Commit commit = Commit.at(offset).with(LIMIT, limits.getOrDefault(partition, 0L));
+            long limit = Math.max(limits.getOrDefault(partition, 0L), received.getOrDefault(partition, 0L));
+            Commit commit = Commit.at(offset).with(LIMIT, limit);
             long first = firstOffsets.getOrDefault(partition, 0L);
             commits.put(partition, omitted(partition).addTo(first > 0 ? commit.with(FIRST, first) : commit));
         });

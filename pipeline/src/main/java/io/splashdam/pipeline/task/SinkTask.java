@@ -115,6 +115,10 @@ public final class SinkTask extends ConnectorTask {
 
     private volatile boolean isComplete = true;
     private volatile boolean isCompletionRequested;
+
+    /** The offsets before which the sink has received all records. It is empty unless some of these records are unsaved. */
+    private volatile Map<TopicPartition, Long> buffered = Map.of();
+
     private final AtomicLong completions = new AtomicLong();
 
     private record Place(String topicId, TopicPartition partition, long offset) {
@@ -182,15 +186,27 @@ public final class SinkTask extends ConnectorTask {
             }
             ends = ends != null ? ends : new EndOffsetCheck(group, topics, logClient);
             if (!ends.isCommitted()) {
+                if (isBuffered(ends)) {
+                    requestCompletion();
+                }
                 return false;
             }
             earlierCompletions = Math.min(earlierCompletions, completions.get());
             if (isComplete || completions.get() > earlierCompletions) {
                 return true;
             }
+            requestCompletion();
+            return false;
+        }
+
+        private boolean isBuffered(EndOffsetCheck check) {
+            Map<TopicPartition, Long> offsets = buffered;
+            return !offsets.isEmpty() && check.partitions().stream().allMatch(each -> check.isReached(each, offsets));
+        }
+
+        private void requestCompletion() {
             isCompletionRequested = true;
             wakeUp();
-            return false;
         }
     }
 
@@ -408,6 +424,7 @@ public final class SinkTask extends ConnectorTask {
         }
         isComplete =
                 !(sink instanceof BufferingSink buffering) || buffering.complete(clock.millis(), isCompletionRequested);
+        commitSaved(Map.of());
         if (isComplete) {
             isCompletionRequested = false;
             completions.incrementAndGet();
@@ -497,17 +514,30 @@ public final class SinkTask extends ConnectorTask {
         }
         if (replacement != null) {
             replacement.onWritten(next);
+            lettered.removeIf(place -> place.offset < next.getOrDefault(place.partition, 0L));
         } else {
-            open(progress).commit(next);
+            commitSaved(next);
         }
         next.forEach((partition, offset) -> lags.advance(partition, offset, InputLags.UNKNOWN_TIME));
-        lettered.removeIf(place -> place.offset < next.getOrDefault(place.partition, 0L));
+
         records.add(left.size());
         if (!left.isEmpty()) {
             nextEarlyWriteMs = clock.millis() + settings.commitIntervalMs() / EARLY_WRITES_PER_INTERVAL;
         }
         pending.clear();
         onCommitted();
+    }
+
+    private void commitSaved(Map<TopicPartition, Long> next) {
+        Map<TopicPartition, Long> unsaved =
+                sink instanceof BufferingSink buffering ? buffering.unsavedOffsets() : Map.of();
+        if (next.isEmpty() && buffered.isEmpty()) {
+            return;
+        }
+        SinkProgress saving = open(progress);
+        saving.commitSaved(next, unsaved);
+        buffered = unsaved.isEmpty() ? Map.of() : saving.received();
+        lettered.removeIf(place -> saving.isCommitted(place.partition, place.offset));
     }
 
     private void commitWritten(Map<TopicPartition, Long> written) {
@@ -581,6 +611,7 @@ public final class SinkTask extends ConnectorTask {
         transaction = null;
         sink = null;
         recordSource = null;
+        buffered = Map.of();
         try (OutputTransaction closing = openTransaction;
                 RecordSource alsoClosing = openSource;
                 Sink thirdClosing = openSink) {

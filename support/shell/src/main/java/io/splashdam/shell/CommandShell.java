@@ -1,14 +1,18 @@
 package io.splashdam.shell;
 
+import io.splashdam.broker.storage.Location;
+import io.splashdam.broker.storage.Schemes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -30,6 +34,8 @@ public final class CommandShell {
     /** Configures a command and its subcommands, and returns {@code root}. */
     public static CommandLine configure(CommandLine root, Terminal terminal) {
         addHelp(root);
+        root.registerConverter(Path.class, text -> convert(() -> Schemes.expectDisk("it", Path.of(text))));
+        root.registerConverter(Location.class, text -> convert(() -> Location.of(Path.of(text))));
         root.setCaseInsensitiveEnumValuesAllowed(true);
         root.setUsageHelpWidth(USAGE_COLUMNS);
         root.setUsageHelpLongOptionsMaxWidth(USAGE_COLUMNS / 3);
@@ -39,6 +45,14 @@ public final class CommandShell {
         root.setExecutionExceptionHandler((thrown, command, parsed) -> fail(thrown, command, terminal));
         root.setExecutionStrategy(CommandShell::runLast);
         return root;
+    }
+
+    private static <T> T convert(Supplier<T> conversion) {
+        try {
+            return conversion.get();
+        } catch (IllegalArgumentException e) {
+            throw new CommandLine.TypeConversionException(e.getMessage());
+        }
     }
 
     /** Returns the exit code of a command. An {@link Error} ends the process, which other threads would keep alive. */

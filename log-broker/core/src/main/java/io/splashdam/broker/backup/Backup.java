@@ -3,6 +3,9 @@ package io.splashdam.broker.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.backup.BackupException.Reason;
+import io.splashdam.broker.storage.DiskLocation;
+import io.splashdam.broker.storage.Location;
+import io.splashdam.broker.storage.Upload;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,11 +57,11 @@ public final class Backup {
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(3);
 
     private final Path data;
-    private final Path target;
+    private final Location target;
     private final Duration timeout;
     private final Progress progress;
 
-    private Backup(Path data, Path target, Duration timeout, Progress progress) {
+    private Backup(Path data, Location target, Duration timeout, Progress progress) {
         this.data = data;
         this.target = target;
         this.timeout = timeout;
@@ -65,15 +69,15 @@ public final class Backup {
     }
 
     /**
-     * Returns when the backup is complete and on the disk.
+     * Returns when the backup is complete and durable.
      *
      * @param data the broker's data directory
      * @param target a folder that does not exist yet or is empty
      * @param timeout how long a running broker may take for the snapshot
      * @throws BackupException with one line for the user
      */
-    public static Summary take(Path data, Path target, Duration timeout, Progress progress) throws IOException {
-        return new Backup(data, BackupTarget.withoutLinks(target.toAbsolutePath()), timeout, progress).take();
+    public static Summary take(Path data, Location target, Duration timeout, Progress progress) throws IOException {
+        return new Backup(data, target, timeout, progress).take();
     }
 
     /**
@@ -132,11 +136,9 @@ public final class Backup {
         if (!Files.exists(data.resolve(IDENTITY))) {
             throw new BackupException(Reason.NOT_FOUND, data + " has no data of a broker: name the broker's directory");
         }
-        if (target.startsWith(data.toRealPath())) {
-            throw new BackupException(
-                    Reason.CONFLICT, target + " is inside the data directory: choose a folder on another disk");
+        if (target instanceof DiskLocation disk) {
+            requireUsable(DiskTarget.withoutLinks(disk.path().toAbsolutePath()));
         }
-        BackupTarget.requireFree(target);
         SnapshotFolder snapshots = new SnapshotFolder(data);
         try (FileChannel lock = lock(data, snapshots)) {
             requireOwner(data, snapshots);
@@ -146,6 +148,14 @@ public final class Backup {
                 snapshots.delete();
             }
         }
+    }
+
+    private void requireUsable(Path folder) throws IOException {
+        if (folder.startsWith(data.toRealPath())) {
+            throw new BackupException(
+                    Reason.CONFLICT, folder + " is inside the data directory: choose a folder on another disk");
+        }
+        DiskTarget.requireFree(folder);
     }
 
     /** A restored node of a cluster would have forgotten the votes and records that it has acknowledged since. */
@@ -224,7 +234,7 @@ public final class Backup {
                     "the broker of " + data + " could not make a snapshot: "
                             + Files.readString(snapshots.failure(), UTF_8));
         }
-        return Manifest.read(snapshots.snapshot()).files();
+        return Manifest.read(new DiskLocation(snapshots.snapshot())).files();
     }
 
     private List<BackupFile> ofStoppedBroker() throws IOException {
@@ -244,17 +254,17 @@ public final class Backup {
 
     /** @param isValid false if the broker was restarted, which may have changed the ends of linked files */
     private Summary copy(Path source, List<BackupFile> files, BooleanSupplier isValid) throws IOException {
-        try (var copy = new BackupTarget(target)) {
+        try (var copy = BackupTarget.open(target)) {
             copy.retain(List.of());
             Manifest manifest;
             try {
-                manifest = new Copy(source, copy.folder(), files, progress).run();
+                manifest = new Copy(new DiskLocation(source), copy.folder(), files, progress).run();
                 if (!isValid.getAsBoolean()) {
                     throw new NoSuchFileException(source.toString());
                 }
             } catch (IOException e) {
                 // A partial copy is useless, and it may have filled the disk.
-                DurableFiles.deleteTree(copy.folder());
+                copy.discard();
                 if (!isValid.getAsBoolean()) {
                     throw new BackupException(
                             Reason.FAILED, "the broker was restarted during the backup: run it again");
@@ -266,42 +276,40 @@ public final class Backup {
     }
 
     /** Copies files with the directories that they need, and returns when they are on the disk. */
-    record Copy(Path source, Path target, List<BackupFile> files, Progress progress) {
+    record Copy(Location source, Location target, List<BackupFile> files, Progress progress) {
         Manifest run() throws IOException {
-            if (files.stream().anyMatch(file -> file.path().equals(SECURED))) {
+            if (target instanceof DiskLocation disk
+                    && files.stream().anyMatch(file -> file.path().equals(SECURED))) {
                 // The copy contains the records and credentials that `splashdam secure` has hidden from others.
-                DurableFiles.revoke(target, "------rwx");
+                DurableFiles.revoke(disk.path(), "------rwx");
             }
-
             long total = new Manifest(files).bytes();
             long[] done = new long[1];
-            Set<Path> directories = new HashSet<>(Set.of(target));
+            Set<Location> directories = new HashSet<>(Set.of(target));
             List<BackupFile> copied = new ArrayList<>(files.size());
-            for (BackupFile file : files) {
-                createDirectories(file.path(), directories);
-                int crc = DurableFiles.copy(
-                        source.resolve(file.path()),
-                        target.resolve(file.restoredPath()),
-                        file.isContinuation(),
-                        file.bytes(),
-                        bytes -> {
-                            done[0] += bytes;
-                            progress.copied(done[0], total);
-                        });
-                copied.add(new BackupFile(file.path(), file.bytes(), crc));
+            while (copied.size() < files.size()) {
+                String path = files.get(copied.size()).restoredPath();
+                for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+                    directories.add(target.resolve(path.substring(0, slash)));
+                }
+                copyNext(target.resolve(path), copied, bytes -> progress.copied(done[0] += bytes, total));
             }
-            for (Path each : directories) {
-                DurableFiles.forceDirectory(each);
+            for (Location each : directories) {
+                each.force();
             }
             return new Manifest(copied);
         }
 
-        private void createDirectories(String path, Set<Path> created) throws IOException {
-            for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
-                Path directory = target.resolve(path.substring(0, slash));
-                if (created.add(directory)) {
-                    Files.createDirectories(directory);
-                }
+        /** Copies the first file that has not been copied, together with the pieces that continue it. */
+        private void copyNext(Location to, List<BackupFile> copied, LongConsumer onCopied) throws IOException {
+            try (Upload upload = to.create()) {
+                do {
+                    BackupFile file = files.get(copied.size());
+                    int crc = DurableFiles.copy(source.resolve(file.path()), upload, file.bytes(), onCopied);
+                    copied.add(new BackupFile(file.path(), file.bytes(), crc));
+                } while (copied.size() < files.size()
+                        && files.get(copied.size()).isContinuation());
+                upload.publish();
             }
         }
     }

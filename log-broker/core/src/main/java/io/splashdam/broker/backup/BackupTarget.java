@@ -1,118 +1,35 @@
 package io.splashdam.broker.backup;
 
-import io.splashdam.broker.backup.BackupException.Reason;
+import io.splashdam.broker.storage.BucketLocation;
+import io.splashdam.broker.storage.DiskLocation;
+import io.splashdam.broker.storage.Location;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
-/** The folder of a backup that is being written. Its name ends in {@code .incomplete} until it is published. */
-public final class BackupTarget implements AutoCloseable {
-    public static final String INCOMPLETE = ".incomplete";
-    private static final String NOT_OWNER = "---rwxrwx";
+/** The folder of a backup that is being written. Owned by one thread. */
+public interface BackupTarget extends AutoCloseable {
+    /** Marks a backup until it is published: as the end of its name on a disk, and as an object in a bucket. */
+    String INCOMPLETE = ".incomplete";
 
-    private final Path target;
-    private final Path incomplete;
-    private final FileChannel lock;
-
-    /** Creates and locks the folder. It keeps the files of an interrupted backup. */
-    public BackupTarget(Path path) throws IOException {
-        target = withoutLinks(path.toAbsolutePath());
-        incomplete = target.resolveSibling(target.getFileName() + INCOMPLETE);
-        requireFree(target);
-        if (Files.exists(target) && !Files.exists(incomplete)) {
-            renameEmptyTarget();
-        }
-        DurableFiles.revoke(Files.createDirectories(incomplete), NOT_OWNER);
-        FileChannel locked = SnapshotFolder.tryLock(incomplete.resolve(Backup.LOCK));
-        if (locked == null) {
-            throw new BackupException(
-                    Reason.CONFLICT, "another backup to " + target + " is running: wait until it ends");
-        }
-        lock = locked;
-    }
-
-    /** Resolves the symbolic links in the part of the path that exists. */
-    static Path withoutLinks(Path path) throws IOException {
-        Path parent = path.getParent();
-        return parent == null || Files.exists(path)
-                ? path.toRealPath()
-                : withoutLinks(parent).resolve(path.getFileName()).normalize();
-    }
-
-    static void requireFree(Path target) throws IOException {
-        if (Files.exists(target) && (!Files.isDirectory(target) || !isEmpty(target))) {
-            throw new BackupException(
-                    Reason.CONFLICT, target + " exists and is not empty: choose a new folder for each backup");
-        }
-    }
-
-    private static boolean isEmpty(Path directory) throws IOException {
-        try (var names = Files.newDirectoryStream(directory)) {
-            return !names.iterator().hasNext();
-        }
-    }
-
-    /** Rejects a mount point before anything is copied. */
-    private void renameEmptyTarget() throws IOException {
-        try {
-            Files.move(target, incomplete, StandardCopyOption.ATOMIC_MOVE);
-        } catch (FileSystemException e) {
-            throw new BackupException(
-                    Reason.CONFLICT,
-                    target + " is a mount point, or this user cannot rename it: choose a new folder inside it");
-        }
+    /** Claims a folder that is empty or has an interrupted backup, whose files it keeps. */
+    static BackupTarget open(Location target) throws IOException {
+        return target instanceof BucketLocation bucket
+                ? new BucketTarget(bucket)
+                : new DiskTarget(((DiskLocation) target).path());
     }
 
     /** Returns where the files are written. */
-    public Path folder() {
-        return incomplete;
-    }
+    Location folder();
 
     /** Deletes all files but these, and makes the names of the others durable. */
-    void retain(List<BackupFile> files) throws IOException {
-        Set<Path> kept = new HashSet<>(Set.of(incomplete.resolve(Backup.LOCK)));
-        files.forEach(file -> kept.add(incomplete.resolve(file.path())));
-        List<Path> all = DurableFiles.tree(incomplete);
-        for (int i = all.size() - 1; i >= 0; i--) {
-            Path each = all.get(i);
-            if (Files.isDirectory(each) && !isEmpty(each)) {
-                DurableFiles.forceDirectory(each);
-            } else if (!kept.contains(each)) {
-                Files.delete(each);
-            }
-        }
-    }
+    void retain(List<BackupFile> files) throws IOException;
 
-    /** Writes the manifest, and gives the folder its name. The listed files must have been forced. */
-    public Summary publish(Manifest manifest) throws IOException {
-        retain(manifest.files());
-        manifest.write(incomplete);
-        for (Path each : DurableFiles.tree(incomplete)) {
-            DurableFiles.revoke(each, NOT_OWNER);
-        }
-        close();
-        Files.delete(incomplete.resolve(Backup.LOCK));
-        DurableFiles.forceDirectory(incomplete);
-        try {
-            Files.move(incomplete, target, StandardCopyOption.ATOMIC_MOVE);
-        } catch (DirectoryNotEmptyException | FileAlreadyExistsException e) {
-            throw new BackupException(
-                    Reason.CONFLICT, target + " is no longer empty; the complete backup is in " + incomplete);
-        }
-        DurableFiles.forceDirectory(target.resolveSibling("."));
-        return Summary.of(manifest);
-    }
+    /** Deletes what has been written. */
+    void discard() throws IOException;
+
+    /** Writes the manifest, which makes the backup complete. The listed files must have been published. */
+    Summary publish(Manifest manifest) throws IOException;
 
     @Override
-    public void close() throws IOException {
-        lock.close();
-    }
+    void close() throws IOException;
 }

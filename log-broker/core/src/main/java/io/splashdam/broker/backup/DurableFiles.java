@@ -1,8 +1,10 @@
 package io.splashdam.broker.backup;
 
+import io.splashdam.broker.storage.Location;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -49,36 +51,29 @@ public final class DurableFiles {
      * @return their CRC-32C
      * @throws EOFException when the file is shorter
      */
-    static int copy(Path from, Path to, boolean appends, long bytes, LongConsumer copied) throws IOException {
+    static int copy(Location from, OutputStream to, long bytes, LongConsumer copied) throws IOException {
         CRC32C crc = new CRC32C();
-        // Direct buffers would accumulate, one for each file, because a copy rarely causes a garbage collection.
-        ByteBuffer buffer = ByteBuffer.allocate((int) Math.max(1, Math.min(BUFFER_BYTES, bytes)));
-        try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ);
-                FileChannel target = appends ? FileChannel.open(to, StandardOpenOption.APPEND) : create(to)) {
+        byte[] buffer = new byte[(int) Math.min(BUFFER_BYTES, bytes)];
+        try (InputStream source = from.newInputStream()) {
             for (long left = bytes; left > 0; ) {
-                buffer.clear().limit((int) Math.min(buffer.capacity(), left));
-                int read = source.read(buffer);
+                int read = source.read(buffer, 0, (int) Math.min(buffer.length, left));
                 if (read < 0) {
-                    throw new EOFException(from + " has " + source.size() + " bytes, but " + bytes + " were expected");
+                    throw new EOFException(from + " has " + (bytes - left) + " bytes, but " + bytes + " were expected");
                 }
-                crc.update(buffer.flip());
-                buffer.rewind();
-                while (buffer.hasRemaining()) {
-                    target.write(buffer);
-                }
+                crc.update(buffer, 0, read);
+                to.write(buffer, 0, read);
                 left -= read;
                 copied.accept(read);
             }
-            target.force(true);
         }
         return (int) crc.getValue();
     }
 
     /** Returns the CRC-32C of a file, and reports the number of bytes of each step. */
-    public static int crc(Path path, LongConsumer read) throws IOException {
+    public static int crc(Location file, LongConsumer read) throws IOException {
         CRC32C crc = new CRC32C();
         byte[] buffer = new byte[1 << 16];
-        try (InputStream in = Files.newInputStream(path)) {
+        try (InputStream in = file.newInputStream()) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 crc.update(buffer, 0, count);
                 read.accept(count);

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.backup.BackupException.Reason;
 import io.splashdam.broker.failure.FormatVersion;
+import io.splashdam.broker.storage.Location;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,18 +50,18 @@ public record Manifest(List<BackupFile> files) {
         return text.toString().getBytes(UTF_8);
     }
 
-    static Manifest read(Path directory) throws IOException {
-        Path path = directory.resolve(NAME);
-        if (!Files.exists(path)) {
+    public static Manifest read(Location directory) throws IOException {
+        byte[] content = directory.resolve(NAME).read();
+        if (content == null) {
             throw new BackupException(
                     Reason.NOT_FOUND, directory + " is not a complete backup: it has no file '" + NAME + "'");
         }
-        return decode(Files.readAllBytes(path), directory);
+        return decode(content, directory.toString());
     }
 
     /** Parses the content of the file. The directory is only used in messages. */
-    public static Manifest decode(byte[] content, Path directory) throws BackupException {
-        Path path = directory.resolve(NAME);
+    public static Manifest decode(byte[] content, String directory) throws BackupException {
+        String path = directory + "/" + NAME;
         // Invalid UTF-8 is replaced here, and then fails the checksum.
         String text = new String(content, UTF_8);
         int end = text.lastIndexOf(END);
@@ -70,9 +70,7 @@ public record Manifest(List<BackupFile> files) {
             throw damaged(path);
         }
         FormatVersion.BACKUP.check(
-                directory.toString(),
-                header.substring(MAGIC.length()),
-                message -> new BackupException(Reason.FAILED, message));
+                directory, header.substring(MAGIC.length()), message -> new BackupException(Reason.FAILED, message));
         if (end < 0 || !text.substring(end).equals(END + crc(text.substring(0, end)) + '\n')) {
             throw damaged(path);
         }
@@ -92,7 +90,7 @@ public record Manifest(List<BackupFile> files) {
         return file.getRoot() == null && !file.normalize().startsWith("..");
     }
 
-    private static BackupException damaged(Path path) {
+    private static BackupException damaged(String path) {
         return new BackupException(Reason.FAILED, path + " is damaged: use another backup");
     }
 

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.backup.BackupException.Reason;
 import io.splashdam.broker.record.CheckedText;
+import io.splashdam.broker.storage.DiskLocation;
+import io.splashdam.broker.storage.FileStamp;
+import io.splashdam.broker.storage.Location;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -29,11 +32,11 @@ public final class Restore {
     /** What an empty directory may have: the root of a file system has the second. */
     private static final Set<String> IGNORED = Set.of(Backup.LOCK, "lost+found");
 
-    private final Path backup;
+    private final Location backup;
     private final Path data;
     private final Progress progress;
 
-    private Restore(Path backup, Path data, Progress progress) {
+    private Restore(Location backup, Path data, Progress progress) {
         this.backup = backup;
         this.data = data;
         this.progress = progress;
@@ -47,7 +50,7 @@ public final class Restore {
      * @param data a directory that does not exist yet, or is empty, or has an incomplete restore
      * @throws BackupException with one line for the user
      */
-    public static Summary run(Path backup, Path data, Progress progress) throws IOException {
+    public static Summary run(Location backup, Path data, Progress progress) throws IOException {
         return new Restore(backup, data, progress).run();
     }
 
@@ -56,7 +59,7 @@ public final class Restore {
         long bytes = manifest.bytes();
         verify(backup, path -> true, (done, total) -> progress.copied(done / 2, bytes));
         Files.createDirectories(data);
-        if (backup.toRealPath().startsWith(data.toRealPath())) {
+        if (backup instanceof DiskLocation disk && disk.path().toRealPath().startsWith(data.toRealPath())) {
             throw new BackupException(
                     Reason.CONFLICT, backup + " is inside " + data + ": restore into another directory");
         }
@@ -76,16 +79,17 @@ public final class Restore {
      *
      * @throws BackupException if the backup is incomplete or damaged
      */
-    public static Summary verify(Path backup, Predicate<String> isSelected, Progress progress) throws IOException {
+    public static Summary verify(Location backup, Predicate<String> isSelected, Progress progress) throws IOException {
         var selected = new Manifest(Manifest.read(backup).files().stream()
                 .filter(file -> isSelected.test(file.path()))
                 .toList());
         long total = selected.bytes();
         long[] done = new long[1];
         for (BackupFile file : selected.files()) {
-            Path path = backup.resolve(file.path());
-            if (!Files.isRegularFile(path)
-                    || Files.size(path) != file.bytes()
+            Location path = backup.resolve(file.path());
+            FileStamp stamp = path.stamp();
+            if (stamp == null
+                    || stamp.size() != file.bytes()
                     || DurableFiles.crc(path, bytes -> progress.copied(done[0] += bytes, total)) != file.crc()) {
                 throw damaged(backup, file);
             }
@@ -93,7 +97,7 @@ public final class Restore {
         return Summary.of(selected);
     }
 
-    private static BackupException damaged(Path backup, BackupFile file) {
+    private static BackupException damaged(Location backup, BackupFile file) {
         return new BackupException(
                 Reason.FAILED,
                 backup.resolve(file.path()) + " is damaged or missing: use another backup; nothing was restored");
@@ -122,7 +126,10 @@ public final class Restore {
         DurableFiles.write(incomplete, "This restore has not finished. Run it again.\n".getBytes(UTF_8));
         DurableFiles.forceDirectory(data);
         Manifest copied = new Backup.Copy(
-                        backup, data, manifest.files(), (done, total) -> progress.copied((total + done) / 2, total))
+                        backup,
+                        new DiskLocation(data),
+                        manifest.files(),
+                        (done, total) -> progress.copied((total + done) / 2, total))
                 .run();
         for (int i = 0; i < copied.files().size(); i++) {
             BackupFile expected = manifest.files().get(i);

@@ -7,6 +7,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.backup.Backup;
 import io.splashdam.broker.backup.Restore;
 import io.splashdam.broker.cluster.security.SecurityImage;
+import io.splashdam.broker.storage.Location;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,8 +51,8 @@ class SecurityMetadataIT {
                         Map.of("journal.bytes", "1mb", "security.required", "true", "ssl.keystore.location", "unused"))
                 .close();
 
-        Backup.take(data, root.resolve("backup"), Duration.ofMinutes(1), (done, total) -> {});
-        Restore.run(root.resolve("backup"), root.resolve("restored"), (done, total) -> {});
+        Backup.take(data, Location.of(root.resolve("backup")), Duration.ofMinutes(1), (done, total) -> {});
+        Restore.run(Location.of(root.resolve("backup")), root.resolve("restored"), (done, total) -> {});
 
         for (String copy : List.of("backup", "restored")) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(copy))))

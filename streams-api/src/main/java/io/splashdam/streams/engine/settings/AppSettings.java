@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.settings;
 
+import io.splashdam.broker.storage.Schemes;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.commit.CommitSchedule;
@@ -228,7 +229,7 @@ public final class AppSettings {
     public Path stateDirectory(LogClient logClient) {
         HostBroker host = logClient.host();
         Path ofHost = host == null || given.containsKey("state.dir") ? null : host.stateDirectory();
-        return ofHost != null ? ofHost : Path.of(text("state.dir"));
+        return ofHost != null ? ofHost : Schemes.expectDisk("state.dir", Path.of(text("state.dir")));
     }
 
     /** Returns the setting {@code exchange}, if it is given. */

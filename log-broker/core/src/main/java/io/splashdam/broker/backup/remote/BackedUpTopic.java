@@ -2,6 +2,8 @@ package io.splashdam.broker.backup.remote;
 
 import io.splashdam.broker.backup.BackupException;
 import io.splashdam.broker.backup.BackupException.Reason;
+import io.splashdam.broker.backup.BackupFile;
+import io.splashdam.broker.backup.Manifest;
 import io.splashdam.broker.backup.Progress;
 import io.splashdam.broker.backup.Restore;
 import io.splashdam.broker.backup.Summary;
@@ -13,9 +15,10 @@ import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.log.journal.CheckpointEntry;
 import io.splashdam.broker.log.journal.CheckpointFile;
 import io.splashdam.broker.quorum.LocalQuorum;
+import io.splashdam.broker.storage.DiskLocation;
+import io.splashdam.broker.storage.Location;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,17 +41,19 @@ public record BackedUpTopic(
         List<Path> transactionLogs,
         List<Path> offsetLogs,
         Summary verified) {
-    /** Verifies the files of the topic, the transactions and the metadata. Damage in other topics does not matter. */
-    public static BackedUpTopic read(Path backup, String name, Progress progress) throws IOException {
+    /**
+     * Verifies the files of the topic, the transactions and the metadata. Damage in other topics does not matter.
+     *
+     * @param scratch an empty directory, which gets the logs of a backup in a bucket
+     */
+    public static BackedUpTopic read(Location backup, String name, Path scratch, Progress progress) throws IOException {
         Pattern needed = Pattern.compile(
                 "(?!logs/).*|logs/(" + Pattern.quote(name) + "|" + ClusterImage.TRANSACTIONS_TOPIC + ")-\\d+/.*");
         Summary verified = Restore.verify(backup, needed.asMatchPredicate(), progress);
         // The readers of these files may also repair them, and a backup must not change.
         var disk = new MemoryDisk();
         LocalQuorum.open(disk).close();
-        for (String path : List.of(LocalQuorum.FILES.get(0), LocalQuorum.FILES.get(1), CheckpointFile.PATH)) {
-            LogFiles.writeAt(disk, path, 0, ByteBuffer.wrap(Files.readAllBytes(backup.resolve(path))), false);
-        }
+        load(backup, List.of(LocalQuorum.FILES.get(0), LocalQuorum.FILES.get(1), CheckpointFile.PATH), disk);
         ClusterImage image = StoredMetadata.read(disk);
         TopicImage topic = image.topic(name);
         if (topic == null) {
@@ -58,13 +63,36 @@ public record BackedUpTopic(
         Map<Integer, Long> starts = CheckpointFile.read(disk).entries().stream()
                 .filter(each -> each.topicId().equals(topic.id()))
                 .collect(Collectors.toMap(CheckpointEntry::partition, CheckpointEntry::startOffset));
+        Path directory = backup instanceof DiskLocation onDisk ? onDisk.path() : download(backup, name, scratch);
         return new BackedUpTopic(
                 topic,
                 starts,
-                logs(backup, topic),
-                logs(backup, image.topic(ClusterImage.TRANSACTIONS_TOPIC)),
-                logs(backup, image.topic(ClusterImage.OFFSETS_TOPIC)),
+                logs(directory, topic),
+                logs(directory, image.topic(ClusterImage.TRANSACTIONS_TOPIC)),
+                logs(directory, image.topic(ClusterImage.OFFSETS_TOPIC)),
                 verified);
+    }
+
+    /** Copies small files of a backup to a disk in memory, and returns that disk. */
+    public static MemoryDisk load(Location backup, List<String> paths, MemoryDisk disk) throws IOException {
+        for (String path : paths) {
+            byte[] content = backup.resolve(path).read();
+            if (content != null) {
+                LogFiles.writeAt(disk, path, 0, ByteBuffer.wrap(content), false);
+            }
+        }
+        return disk;
+    }
+
+    private static Path download(Location backup, String name, Path scratch) throws IOException {
+        Pattern needed = Pattern.compile("logs/(" + Pattern.quote(name) + "|" + ClusterImage.TRANSACTIONS_TOPIC + "|"
+                + ClusterImage.OFFSETS_TOPIC + ")-\\d+/.*");
+        for (BackupFile file : Manifest.read(backup).files()) {
+            if (needed.matcher(file.path()).matches()) {
+                backup.resolve(file.path()).copyTo(new DiskLocation(scratch.resolve(file.path())));
+            }
+        }
+        return scratch;
     }
 
     private static List<Path> logs(Path backup, @Nullable TopicImage topic) {

@@ -17,6 +17,7 @@ import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CleanerCheckpoint;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.broker.quorum.LocalQuorum;
+import io.splashdam.broker.storage.DiskLocation;
 import io.splashdam.broker.supervision.Progress;
 import java.io.EOFException;
 import java.io.IOException;
@@ -170,7 +171,7 @@ final class BackupSession {
     }
 
     byte[] checksum(String path) throws IOException {
-        int crc = DurableFiles.crc(folder.resolve(listed(path).path()), bytes -> Progress.advance());
+        int crc = DurableFiles.crc(new DiskLocation(folder.resolve(listed(path).path())), bytes -> Progress.advance());
         return ByteBuffer.allocate(4).putInt(crc).array();
     }
 

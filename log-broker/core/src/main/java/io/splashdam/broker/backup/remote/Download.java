@@ -7,18 +7,14 @@ import io.splashdam.broker.backup.remote.Brokers.RetriableException;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.segment.Digests;
 import io.splashdam.broker.record.BatchView;
+import io.splashdam.broker.storage.FileStamp;
+import io.splashdam.broker.storage.Location;
+import io.splashdam.broker.storage.Upload;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -35,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Download {
     private final Cut cut;
-    private final Path folder;
-    private final List<Path> candidates;
+    private final Location folder;
+    private final List<Location> candidates;
     private final LongConsumer progress;
     private final Map<String, BackupFile> files = new TreeMap<>();
     private long doneBytes;
@@ -45,7 +41,7 @@ final class Download {
     /** The digest of the current segment, as far as it has been scanned. */
     private int digest;
 
-    Download(Cut cut, Path folder, @Nullable Path base, LongConsumer progress) {
+    Download(Cut cut, Location folder, @Nullable Location base, LongConsumer progress) {
         this.cut = cut;
         this.folder = folder;
         this.candidates = base == null ? List.of(folder) : List.of(folder, base);
@@ -64,7 +60,7 @@ final class Download {
     /** Adds a file, unless another broker has provided it. */
     void add(int broker, BackupFile file) throws IOException {
         if (!files.containsKey(file.path())) {
-            Files.createDirectories(folder.resolve(file.path()).getParent());
+
             if (file.bytes() > 0
                     && file.path().startsWith(LogFiles.LOGS)
                     && file.path().endsWith(LogFiles.LOG)) {
@@ -79,9 +75,9 @@ final class Download {
 
     /** Returns the checksum. */
     private int addWhole(int broker, BackupFile file) throws IOException {
-        for (Path candidate : candidates) {
-            Path old = candidate.resolve(file.path());
-            if (Files.isRegularFile(old) && Files.size(old) == file.bytes()) {
+        for (Location candidate : candidates) {
+            Location old = candidate.resolve(file.path());
+            if (sizeOf(old) == file.bytes()) {
                 int crc = DurableFiles.crc(old, bytes -> {});
                 if (crc
                         == ByteBuffer.wrap(cut.call(broker, Step.CHECKSUM, file.path(), 0))
@@ -96,8 +92,8 @@ final class Download {
     }
 
     private void addSegment(int broker, BackupFile segment) throws IOException {
-        for (Path candidate : candidates) {
-            if (Files.exists(candidate.resolve(segment.path())) && trySegment(broker, segment, candidate)) {
+        for (Location candidate : candidates) {
+            if (candidate.resolve(segment.path()).isFile() && trySegment(broker, segment, candidate)) {
                 return;
             }
         }
@@ -108,7 +104,7 @@ final class Download {
     }
 
     /** Takes the intact pieces of a candidate, and fetches the rest. Returns whether the result is the broker's segment. */
-    private boolean trySegment(int broker, BackupFile segment, @Nullable Path candidate) throws IOException {
+    private boolean trySegment(int broker, BackupFile segment, @Nullable Location candidate) throws IOException {
         List<BackupFile> pieces = new ArrayList<>();
         digest = Digests.NONE;
         long position = 0;
@@ -131,11 +127,11 @@ final class Download {
     }
 
     /** Adds the piece at a position to the digest. Returns null if it is missing, too long or damaged. */
-    private @Nullable BackupFile scan(Path directory, BackupFile segment, long position) throws IOException {
+    private @Nullable BackupFile scan(Location directory, BackupFile segment, long position) throws IOException {
         String name = BackupFile.piece(segment.path(), position);
-        Path path = directory.resolve(name);
-        long size = Files.isRegularFile(path) ? Files.size(path) : 0;
-        if (size == 0 || position + size > segment.bytes()) {
+        Location path = directory.resolve(name);
+        long size = sizeOf(path);
+        if (size <= 0 || position + size > segment.bytes()) {
             return null;
         }
         int sum = digest;
@@ -143,7 +139,7 @@ final class Download {
         var header = new BatchView().wrap(ByteBuffer.allocate(BatchView.HEADER_BYTES), 0);
         byte[] buffer = new byte[1 << 16];
         try (var in = new DataInputStream(
-                new CheckedInputStream(new BufferedInputStream(Files.newInputStream(path), buffer.length), crc))) {
+                new CheckedInputStream(new BufferedInputStream(path.newInputStream(), buffer.length), crc))) {
             for (long at = 0; at < size; at += header.sizeBytes()) {
                 if (!readBatch(in, header, buffer)) {
                     return null;
@@ -172,9 +168,9 @@ final class Download {
 
     /** Copies a file from a position on, and returns the checksum of these bytes. */
     int fetch(int broker, BackupFile file, long from) throws IOException {
-        Path temporary = temporary();
+
         var crc = new CRC32C();
-        try (OutputStream out = Files.newOutputStream(temporary)) {
+        try (Upload out = folder.resolve(BackupFile.piece(file.path(), from)).create()) {
             for (long position = from; position < file.bytes(); ) {
                 byte[] bytes = cut.call(broker, Step.READ, file.path(), position);
                 out.write(bytes);
@@ -182,34 +178,21 @@ final class Download {
                 position += bytes.length;
                 advance(position);
             }
+            out.publish();
         }
-        forceAndRename(temporary, BackupFile.piece(file.path(), from));
         return (int) crc.getValue();
     }
 
-    private void share(Path candidate, String name) throws IOException {
-        if (candidate.equals(folder)) {
-            return;
-        }
-        Files.deleteIfExists(folder.resolve(name));
-        try {
-            Files.createLink(folder.resolve(name), candidate.resolve(name));
-        } catch (UnsupportedOperationException | FileSystemException noLinks) {
-            forceAndRename(Files.copy(candidate.resolve(name), temporary()), name);
+    private void share(Location candidate, String name) throws IOException {
+        if (!candidate.equals(folder)) {
+            candidate.resolve(name).copyTo(folder.resolve(name));
         }
     }
 
-    private Path temporary() throws IOException {
-        Path path = folder.resolve("download" + LogFiles.TEMPORARY);
-        Files.deleteIfExists(path);
-        return path;
-    }
-
-    private void forceAndRename(Path temporary, String name) throws IOException {
-        try (FileChannel file = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            file.force(true);
-        }
-        Files.move(temporary, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    /** Returns -1 if there is no such file. */
+    private static long sizeOf(Location file) throws IOException {
+        FileStamp stamp = file.stamp();
+        return stamp == null ? -1 : stamp.size();
     }
 
     private void advance(long position) throws RetriableException {

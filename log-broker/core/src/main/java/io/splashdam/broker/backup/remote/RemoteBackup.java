@@ -10,14 +10,13 @@ import io.splashdam.broker.backup.Progress;
 import io.splashdam.broker.backup.Summary;
 import io.splashdam.broker.backup.remote.BackupRequest.Step;
 import io.splashdam.broker.backup.remote.Brokers.RetriableException;
-import io.splashdam.broker.log.disk.FileDisk;
+import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.log.journal.CheckpointEntry;
 import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.storage.DiskLocation;
+import io.splashdam.broker.storage.Location;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,16 +37,16 @@ public final class RemoteBackup {
     private RemoteBackup() {}
 
     /**
-     * Returns when the backup is complete and on the disk. The next call continues one that has failed.
+     * Returns when the backup is complete and durable. The next call continues one that has failed.
      *
      * @param target a folder that does not exist yet or is empty
      * @param base an earlier backup whose files are reused, or a folder of which the newest backup is, or null
      * @throws BackupException with one line for the user
      */
-    public static Summary take(Brokers brokers, Path target, @Nullable Path base, Progress progress)
+    public static Summary take(Brokers brokers, Location target, @Nullable Location base, Progress progress)
             throws IOException {
-        try (var copy = new BackupTarget(target)) {
-            Path earlier = base == null ? null : newest(base);
+        try (var copy = BackupTarget.open(target)) {
+            Location earlier = base == null ? null : newest(base);
             for (int attempt = 1; ; attempt++) {
                 try (var cut = new Cut(brokers)) {
                     return copy(cut, copy, earlier, progress);
@@ -64,25 +63,31 @@ public final class RemoteBackup {
         }
     }
 
-    private static @Nullable Path newest(Path base) throws IOException {
-        if (!Files.isDirectory(base)) {
+    private static @Nullable Location newest(Location base) throws IOException {
+        // A bucket has no empty folders, so the prefix of all backups does not exist before the first one.
+        if (base instanceof DiskLocation && !base.isFolder()) {
             throw new BackupException(Reason.NOT_FOUND, base + " is not a folder: name an earlier backup with --base");
         }
-        try (Stream<Path> inside = Files.list(base)) {
-            return Stream.concat(Stream.of(base), inside)
-                    .filter(each -> Files.isRegularFile(each.resolve(Manifest.NAME))
-                            && !each.toString().endsWith(BackupTarget.INCOMPLETE))
-                    .max(Comparator.comparingLong(
-                            each -> each.resolve(Manifest.NAME).toFile().lastModified()))
-                    .orElse(null);
+        Location newest = null;
+        long newestMs = Long.MIN_VALUE;
+        for (Location each :
+                Stream.concat(Stream.of(base), base.list().stream()).toList()) {
+            Location manifest = each.resolve(Manifest.NAME);
+            if (!each.toString().endsWith(BackupTarget.INCOMPLETE)
+                    && manifest.isFile()
+                    && manifest.writtenMs() > newestMs) {
+                newest = each;
+                newestMs = manifest.writtenMs();
+            }
         }
+        return newest;
     }
 
-    private static Summary copy(Cut cut, BackupTarget target, @Nullable Path base, Progress progress)
+    private static Summary copy(Cut cut, BackupTarget target, @Nullable Location base, Progress progress)
             throws IOException {
         Map<Integer, Manifest> listed = new LinkedHashMap<>();
         for (int broker : cut.take()) {
-            listed.put(broker, Manifest.decode(cut.call(broker, Step.LINK), Path.of("broker " + broker)));
+            listed.put(broker, Manifest.decode(cut.call(broker, Step.LINK), "broker " + broker));
             cut.renew();
         }
         long bytes = listed.values().stream().mapToLong(Manifest::bytes).sum();
@@ -99,9 +104,9 @@ public final class RemoteBackup {
             for (BackupFile file : broker.getValue().files()) {
                 if (file.path().equals(CheckpointFile.PATH)) {
                     download.fetch(broker.getKey(), file, 0);
-                    try (var disk = new FileDisk(target.folder())) {
-                        ends.addAll(CheckpointFile.read(disk).entries());
-                    }
+                    ends.addAll(CheckpointFile.read(
+                                    BackedUpTopic.load(target.folder(), List.of(file.path()), new MemoryDisk()))
+                            .entries());
                 } else {
                     download.add(broker.getKey(), file);
                 }
@@ -114,10 +119,10 @@ public final class RemoteBackup {
         return new Summary(all.files(), all.bytes(), download.reusedBytes());
     }
 
-    private static BackupFile writeCheckpoint(List<CheckpointEntry> ends, Path path) throws IOException {
+    private static BackupFile writeCheckpoint(List<CheckpointEntry> ends, Location path) throws IOException {
         long sequence = ends.stream().mapToLong(CheckpointEntry::sequence).max().orElse(0);
-        DurableFiles.write(
-                path, new CheckpointFile(false, 0, sequence, ends).encode().array());
-        return new BackupFile(CheckpointFile.PATH, Files.size(path), DurableFiles.crc(path, bytes -> {}));
+        byte[] content = new CheckpointFile(false, 0, sequence, ends).encode().array();
+        path.write(content);
+        return new BackupFile(CheckpointFile.PATH, content.length, DurableFiles.crc(path, bytes -> {}));
     }
 }

@@ -1,9 +1,10 @@
-package io.splashdam.connect.file;
+package io.splashdam.broker.storage;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -14,13 +15,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inode the inode, or -1 if the file system has none
  * @param changedNs the time of the last change (ctime), which programs cannot set. Without it, the same as {@code writtenNs}
+ * @param version the ETag of an object, or empty on a disk
  */
-record FileStamp(long inode, long size, long writtenNs, long changedNs) {
+public record FileStamp(long inode, long size, long writtenNs, long changedNs, String version) {
     private static final long FINE_GRANULARITY_MS = 100;
     private static final long COARSE_GRANULARITY_MS = 2100;
 
+    /** Returns the stamp of an object. It has no times, so that a repeated upload of the same bytes changes nothing. */
+    public static FileStamp ofObject(long size, String version) {
+        return new FileStamp(-1, size, 0, 0, version);
+    }
+
     /** Returns null if there is no regular file at that path. Follows symbolic links. */
-    static @Nullable FileStamp at(Path path) throws IOException {
+    public static @Nullable FileStamp at(Path path) throws IOException {
+        try {
+            return withUnixAttributes(path);
+        } catch (NoSuchFileException e) {
+            return null;
+        }
+    }
+
+    private static @Nullable FileStamp withUnixAttributes(Path path) throws IOException {
         try {
             Map<String, Object> found =
                     Files.readAttributes(path, "unix:ino,size,lastModifiedTime,ctime,isRegularFile");
@@ -29,14 +44,13 @@ record FileStamp(long inode, long size, long writtenNs, long changedNs) {
                             && found.get("size") instanceof Number size
                             && found.get("lastModifiedTime") instanceof FileTime written
                             && found.get("ctime") instanceof FileTime changed
-                    ? new FileStamp(inode.longValue(), size.longValue(), nanos(written), nanos(changed))
+                    ? new FileStamp(inode.longValue(), size.longValue(), nanos(written), nanos(changed), "")
                     : null;
-        } catch (NoSuchFileException e) {
-            return null;
         } catch (UnsupportedOperationException | IllegalArgumentException e) {
             // The file system does not have the attributes of Unix.
-            LogFile file = LogFile.at(path);
-            return file == null ? null : new FileStamp(-1, file.size(), nanos(file.written()), nanos(file.written()));
+            BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
+            long writtenNs = nanos(found.lastModifiedTime());
+            return found.isRegularFile() ? new FileStamp(-1, found.size(), writtenNs, writtenNs, "") : null;
         }
     }
 
@@ -44,12 +58,20 @@ record FileStamp(long inode, long size, long writtenNs, long changedNs) {
         return time.to(TimeUnit.NANOSECONDS);
     }
 
-    long changedMs() {
+    /** Returns true for an object, which appears whole and never grows. */
+    public boolean isObject() {
+        return !version.isEmpty();
+    }
+
+    public long changedMs() {
         return TimeUnit.NANOSECONDS.toMillis(changedNs);
     }
 
-    /** Returns for how long after a change another change can get the same time. FAT counts in steps of two seconds. */
-    long granularityMs() {
+    /** Returns for how long after a change another change can get the same stamp. FAT counts in steps of two seconds. */
+    public long granularityMs() {
+        if (isObject()) {
+            return 0;
+        }
         return changedNs % TimeUnit.SECONDS.toNanos(1) == 0 ? COARSE_GRANULARITY_MS : FINE_GRANULARITY_MS;
     }
 }

@@ -1,0 +1,68 @@
+package io.splashdam.broker.storage;
+
+import java.nio.file.Path;
+import java.util.ServiceLoader;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Recognizes paths that were meant as a URL. {@code Path.of("s3://b/x")} is {@code s3:/b/x}, which must never become a directory. */
+public final class Schemes {
+    private static final String S3 = "s3";
+
+    /** A single letter is a drive of Windows. */
+    private static final Pattern URL = Pattern.compile("([a-zA-Z][a-zA-Z0-9+.-]+):(?:/+(.*))?", Pattern.DOTALL);
+
+    /** Matches a URL that has been resolved against a directory. */
+    private static final Pattern RESOLVED_URL = Pattern.compile(".*/(s3[an]?|gs|abfss?|hdfs|https?):/(.*)");
+
+    private Schemes() {}
+
+    /** Implements {@link Location#of}. */
+    static Location locate(Path path) {
+        Matcher url = URL.matcher(path.toString());
+        if (!url.matches()) {
+            return new DiskLocation(expectNotResolved(path));
+        }
+        if (!url.group(1).equals(S3)) {
+            throw new IllegalArgumentException(textOf(url) + ": the scheme " + url.group(1)
+                    + " is not supported; expected a local path or s3://BUCKET/PREFIX");
+        }
+        if (url.group(2) == null) {
+            throw new IllegalArgumentException("s3:// names no bucket; expected s3://BUCKET/PREFIX");
+        }
+        String[] names = url.group(2).split("/", 2);
+        return ServiceLoader.load(BucketLocation.Factory.class, Schemes.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        textOf(url) + " requires the dependency io.splashdam:splashdam-s3"))
+                .locate(names[0], names.length == 1 ? "" : names[1]);
+    }
+
+    /**
+     * Returns a path that has to be on a disk.
+     *
+     * @param what the setting or the purpose of the path, as the message names it
+     * @throws IllegalArgumentException if the path has a scheme
+     */
+    public static Path expectDisk(String what, Path path) {
+        Matcher url = URL.matcher(path.toString());
+        if (url.matches()) {
+            throw new IllegalArgumentException(what + " cannot be " + textOf(url) + ": the scheme " + url.group(1)
+                    + " is not supported here; expected a local path");
+        }
+        return expectNotResolved(path);
+    }
+
+    private static Path expectNotResolved(Path path) {
+        Matcher url = RESOLVED_URL.matcher(path.toString());
+        if (url.matches()) {
+            throw new IllegalArgumentException(path + " contains the URL " + textOf(url)
+                    + "; do not resolve a URL against a directory, and do not make it absolute");
+        }
+        return path;
+    }
+
+    private static String textOf(Matcher url) {
+        return url.group(1) + "://" + (url.group(2) == null ? "" : url.group(2));
+    }
+}

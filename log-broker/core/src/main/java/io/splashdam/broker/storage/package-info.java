@@ -1,0 +1,14 @@
+/**
+ * Lists, reads and publishes files, on a disk or in a bucket (ADR 238). Connectors, savepoints and backups use it; the log does not.
+ *
+ * <pre>
+ *   Location ─┬─ DiskLocation
+ *             └─ BucketLocation, which the module splashdam-s3 implements
+ * </pre>
+ *
+ * Locations are immutable. What they open belongs to the calling thread.
+ */
+@NullMarked
+package io.splashdam.broker.storage;
+
+import org.jspecify.annotations.NullMarked;
