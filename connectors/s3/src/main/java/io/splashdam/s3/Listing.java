@@ -39,7 +39,7 @@ final class Listing {
             for (S3Object object : page.contents()) {
                 // Consoles create an empty object whose key ends in a slash, to show a folder.
                 if (addFolders(object.key()) && !object.key().endsWith("/")) {
-                    found.add(S3Location.ofVersion(root.bucket(), object.key(), object.size(), object.eTag()));
+                    found.add(S3Location.ofVersion(root.bucket(), object));
                 }
             }
             token = Boolean.TRUE.equals(page.isTruncated()) ? page.nextContinuationToken() : null;

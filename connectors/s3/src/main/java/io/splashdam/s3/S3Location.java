@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
  * An object or a prefix in a bucket of S3.
@@ -37,8 +38,12 @@ record S3Location(String bucket, String key, @Nullable FileStamp version, boolea
         this(bucket, key, null, false);
     }
 
-    static S3Location ofVersion(String bucket, String key, long size, String tag) {
-        return new S3Location(bucket, key, FileStamp.ofObject(size, unquoted(tag)), false);
+    static S3Location ofVersion(String bucket, S3Object listed) {
+        return new S3Location(
+                bucket,
+                listed.key(),
+                FileStamp.ofObject(listed.size(), listed.lastModified(), unquoted(listed.eTag())),
+                false);
     }
 
     static S3Location ofFolder(String bucket, String key) {
@@ -123,7 +128,7 @@ record S3Location(String bucket, String key, @Nullable FileStamp version, boolea
         }
         try {
             HeadObjectResponse head = head();
-            return FileStamp.ofObject(head.contentLength(), unquoted(head.eTag()));
+            return FileStamp.ofObject(head.contentLength(), head.lastModified(), unquoted(head.eTag()));
         } catch (Server.Gone e) {
             return null;
         }

@@ -23,6 +23,6 @@ record DataFile(String name, Location location, FileStamp stamp, long quietMs, l
 
     /** Returns true if the file has another stamp now, or is gone. A listed object does not change, but its reads can fail. */
     boolean hasChanged() throws IOException {
-        return !stamp.equals(location.stamp());
+        return !stamp.isSameVersion(location.stamp());
     }
 }

@@ -110,7 +110,7 @@ record FilePosition(
 
     /** Returns true if the stamp of the file proves that it has not changed. */
     boolean isUnchanged(DataFile file) {
-        return state != State.EXCLUDED && !isRacy && stamp.equals(file.stamp());
+        return state != State.EXCLUDED && !isRacy && stamp.isSameVersion(file.stamp());
     }
 
     /** Returns this position in a file that is known to begin with its content. */

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +62,8 @@ final class MovedFiles {
         FileStamp read = position.stamp();
         FileStamp now = pathOf(name).stamp();
         if (files.isInBucket()) {
-            // Another version is a new file if the process was killed between the move and the next commit.
-            if (position.state() != State.FINISHED || read.equals(now)) {
+            // The process may have ended between the move and the next commit. A later upload is a new file.
+            if (position.state() != State.FINISHED || isSameUpload(now, read)) {
                 return name;
             }
         } else if (contains(name)) {
@@ -88,6 +89,13 @@ final class MovedFiles {
         return null;
     }
 
+    /** Servers may round the time of an object differently in their listings. */
+    private static boolean isSameUpload(@Nullable FileStamp now, FileStamp read) {
+        return now != null
+                && read.isSameVersion(now)
+                && now.writtenNs() - read.writtenNs() <= TimeUnit.SECONDS.toNanos(1);
+    }
+
     private static boolean isSameFile(FileStamp now, FileStamp read) {
         boolean isUnwritten = now.size() == read.size() && now.writtenNs() == read.writtenNs();
         return now.inode() == read.inode() && (isUnwritten || (now.inode() >= 0 && now.size() > read.size()));
@@ -99,7 +107,7 @@ final class MovedFiles {
         Location path = pathOf(name);
         if (position == null
                 || position.state() != State.FINISHED
-                || !position.stamp().equals(path.stamp())) {
+                || !position.stamp().isSameVersion(path.stamp())) {
             return;
         }
         int number = 0;

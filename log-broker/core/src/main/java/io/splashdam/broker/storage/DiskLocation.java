@@ -1,5 +1,6 @@
 package io.splashdam.broker.storage;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -72,11 +73,7 @@ public record DiskLocation(Path path) implements Location {
         }
         Path inner = path.toAbsolutePath().normalize();
         Path outer = other.path.toAbsolutePath().normalize();
-        return inner.startsWith(outer)
-                ? outer.relativize(inner)
-                        .toString()
-                        .replace(path.getFileSystem().getSeparator(), "/")
-                : null;
+        return inner.startsWith(outer) ? outer.relativize(inner).toString().replace(File.separatorChar, '/') : null;
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -14,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  * Holds the attributes that change when a file is written or replaced. Another stamp does not prove other content.
  *
  * @param inode the inode, or -1 if the file system has none
- * @param changedNs the time of the last change (ctime), which programs cannot set. Without it, the same as {@code writtenNs}
+ * @param changedNs the time of the last change (ctime), which programs cannot set. A disk without it has {@code writtenNs} here
  * @param version the ETag of an object, or empty on a disk
  */
 public record FileStamp(long inode, long size, long writtenNs, long changedNs, String version) {
     private static final long FINE_GRANULARITY_MS = 100;
     private static final long COARSE_GRANULARITY_MS = 2100;
 
-    /** Returns the stamp of an object. It has no times, so that a repeated upload of the same bytes changes nothing. */
-    public static FileStamp ofObject(long size, String version) {
-        return new FileStamp(-1, size, 0, 0, version);
+    /** Returns the stamp of an object. It has no time of change, because an object is complete from the beginning. */
+    public static FileStamp ofObject(long size, Instant uploaded, String version) {
+        return new FileStamp(-1, size, TimeUnit.SECONDS.toNanos(uploaded.getEpochSecond()), 0, version);
     }
 
     /** Returns null if there is no regular file at that path. Follows symbolic links. */
@@ -61,6 +62,11 @@ public record FileStamp(long inode, long size, long writtenNs, long changedNs, S
     /** Returns true for an object, which appears whole and never grows. */
     public boolean isObject() {
         return !version.isEmpty();
+    }
+
+    /** Returns true if the stamps are equal, or if they are those of two uploads of the same bytes. */
+    public boolean isSameVersion(@Nullable FileStamp other) {
+        return equals(other) || (other != null && isObject() && version.equals(other.version) && size == other.size);
     }
 
     public long changedMs() {
