@@ -16,7 +16,7 @@ public record JoinCheck() implements Check {
     public List<Finding> findings(Snapshot snapshot) {
         return snapshot.applications().values().stream()
                 .flatMap(application -> application.totals().stream()
-                        .filter(step -> !step.warning(false).isEmpty())
+                        .filter(step -> !step.warningWhileRunning(false).isEmpty())
                         .limit(1)
                         .map(step -> finding(application.id(), step)))
                 .toList();
@@ -27,7 +27,8 @@ public record JoinCheck() implements Check {
         return Finding.slow(
                         new Subject(whole.name(), whole.link() + "/totals", whole.permission()),
                         "join.unmatched",
-                        "The step " + step.label() + " " + step.warning(false) + " Compare the keys in the totals.")
+                        "The step " + step.label() + " " + step.warningWhileRunning(false)
+                                + " Compare the keys in the totals.")
                 .withPatience(PATIENCE_MS);
     }
 }

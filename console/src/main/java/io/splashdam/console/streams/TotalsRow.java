@@ -52,6 +52,6 @@ record TotalsRow(
                 StepReport.explain(totals.added(), totals.reasons(), totals.notes()),
                 join.leftKeys(),
                 join.rightKeys(),
-                totals.warning(showsKeys));
+                totals.warningWhileRunning(showsKeys));
     }
 }

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.console.StepReport;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
@@ -37,7 +39,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
@@ -290,7 +291,7 @@ class TimersIT {
     }
 
     @Test
-    void aJoinWhoseRecordsOnlyWaitDoesNotWarn() throws Exception {
+    void aServiceDoesNotWarnAboutAJoinWhoseRecordsOnlyWait() throws Exception {
         PipelineBuilder definition = pipeline(builder -> builder.stream("orders", Consumed.with(TEXT, TEXT))
                 .leftJoin(
                         builder.stream("payments", Consumed.with(TEXT, TEXT)),
@@ -299,17 +300,27 @@ class TimersIT {
                         StreamJoined.with(TEXT, TEXT, TEXT))
                 .to("alerts", Produced.with(TEXT, TEXT)));
         write(List.of(new Event("orders", "a", FIRST_DAY_MS), new Event("payments", "b", FIRST_DAY_MS)));
-        assertThat(warnings(run(definition, new RunOptions()))).isEmpty();
+        try (Pipeline service = definition.build(Embedded.on(splashdam))) {
+            service.serve();
+            assertThat(service.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
+            StepReport join = leftJoin();
+            assertThat(join.join().unmatched()).isEqualTo(1);
+            assertThat(join.warningWhileRunning(true)).isEmpty();
 
-        write(List.of(new Event("orders", "c", FIRST_DAY_MS + 1), new Event("payments", "d", FIRST_DAY_MS + 1)));
-        assertThat(warnings(run(definition, new RunOptions().closeWindows())))
-                .singleElement()
-                .asString()
-                .startsWith("has matched nothing");
+            long laterMs = FIRST_DAY_MS + Duration.ofHours(2).toMillis();
+            write(List.of(new Event("orders", "a", laterMs), new Event("payments", "b", laterMs)));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() ->
+                            assertThat(leftJoin().warningWhileRunning(true)).startsWith("has matched nothing"));
+        }
     }
 
-    private static Stream<String> warnings(PipelineSummary summary) {
-        return summary.steps().stream().map(PipelineSummary.Step::warning).filter(text -> !text.isEmpty());
+    private StepReport leftJoin() {
+        return Broker.of(splashdam).site().instanceReports().stream()
+                .flatMap(report -> report.steps().stream())
+                .filter(step -> step.name().equals("leftJoin"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static PipelineBuilder unpaid(Duration within) {

@@ -8,14 +8,21 @@ import java.util.stream.Stream;
  * its inputs.
  *
  * @param matched the records of either side that have found a partner
- * @param unmatched the records of the left side that have found none. It is 0 while all of them can still find one
+ * @param unmatched the records of the left side that have found none
+ * @param areAllWaiting true if each of these records can still find one, because its window is open
  * @param leftKeys a few keys of the left side without a partner
  * @param rightKeys the same for the right side, if both sides look for partners
  * @param tableKey any key of the table on the right side, or empty
  */
-public record JoinReport(long matched, long unmatched, List<String> leftKeys, List<String> rightKeys, String tableKey) {
+public record JoinReport(
+        long matched,
+        long unmatched,
+        boolean areAllWaiting,
+        List<String> leftKeys,
+        List<String> rightKeys,
+        String tableKey) {
     /** Stands for a step that is not a join. */
-    public static final JoinReport NONE = new JoinReport(0, 0, List.of(), List.of(), "");
+    public static final JoinReport NONE = new JoinReport(0, 0, true, List.of(), List.of(), "");
 
     /** The number of examples for each side. */
     public static final int MAX_KEYS = 3;
@@ -25,6 +32,7 @@ public record JoinReport(long matched, long unmatched, List<String> leftKeys, Li
         return new JoinReport(
                 matched + other.matched,
                 unmatched + other.unmatched,
+                areAllWaiting && other.areAllWaiting,
                 first(leftKeys, other.leftKeys),
                 first(rightKeys, other.rightKeys),
                 tableKey.isEmpty() ? other.tableKey : tableKey);
@@ -38,7 +46,7 @@ public record JoinReport(long matched, long unmatched, List<String> leftKeys, Li
     }
 
     public JoinReport withoutKeys() {
-        return new JoinReport(matched, unmatched, List.of(), List.of(), "");
+        return new JoinReport(matched, unmatched, areAllWaiting, List.of(), List.of(), "");
     }
 
     /** Returns a key of the right side, or an empty text if none is known. */

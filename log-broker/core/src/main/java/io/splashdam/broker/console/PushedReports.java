@@ -12,7 +12,7 @@ public record PushedReports(List<InstanceReport> instances, List<ConnectorReport
     public static final String METRIC_GROUP = "splashdam";
 
     /** The tag with the result of {@link #encode}. Its number changes with the fields of the reports. */
-    public static final String TAG = "reports12";
+    public static final String TAG = "reports13";
 
     /** The upper half of a client instance id, if the broker that has assigned it reads reports. It is "Splashda" in ASCII. */
     public static final long INSTANCE_ID_PREFIX = 0x53706c6173686461L;

@@ -58,6 +58,11 @@ public record StepReport(
         return (showsKeys ? join : join.withoutKeys()).describeMisses();
     }
 
+    /** Returns the {@link #warning} of a running application, for which it is normal that records wait for their partners. */
+    public String warningWhileRunning(boolean showsKeys) {
+        return join.areAllWaiting() ? "" : warning(showsKeys);
+    }
+
     /** Returns a text such as {@code join (Trips.java:21)}. */
     public String label() {
         return label(name, line);

@@ -67,7 +67,7 @@ class PushedReportsTest {
                             20,
                             Map.of("late", 19L),
                             Map.of("kept_no_partner", 1L),
-                            new JoinReport(21, 22, List.of("'a'"), List.of("'b'"), "'c'"))))),
+                            new JoinReport(21, 22, true, List.of("'a'"), List.of("'b'"), "'c'"))))),
             List.of(new ConnectorReport(
                     "pipeline",
                     "name",
@@ -95,6 +95,6 @@ class PushedReportsTest {
 
     @Test
     void anotherEncodingRequiresAnotherTag() {
-        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports12 152670412");
+        assertThat(PushedReports.TAG + " " + REPORTS.encode().hashCode()).isEqualTo("reports13 1829143783");
     }
 }

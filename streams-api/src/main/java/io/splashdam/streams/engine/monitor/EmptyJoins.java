@@ -34,7 +34,7 @@ final class EmptyJoins {
         }
         checkedNs = nowNs;
         for (StepReport step : steps.get()) {
-            String warning = step.warning(true);
+            String warning = isLast ? step.warning(true) : step.warningWhileRunning(true);
             if (!warning.isEmpty() && (!suspected.add(step.node()) || isLast) && reported.add(step.node())) {
                 log.warn("{}: {} {}", applicationId, step.label(), warning);
             }

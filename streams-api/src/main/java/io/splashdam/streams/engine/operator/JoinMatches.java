@@ -88,6 +88,7 @@ public final class JoinMatches {
     }
 
     private JoinReport report() {
-        return new JoinReport(matched, areAllWaiting ? 0 : left.misses(), left.texts(), right.texts(), tableKey);
+        long misses = left.misses();
+        return new JoinReport(matched, misses, areAllWaiting || misses == 0, left.texts(), right.texts(), tableKey);
     }
 }
