@@ -143,7 +143,10 @@ public final class Pipeline implements AutoCloseable {
         run.awaitTermination();
     }
 
-    /** Returns the parts in this process that a bad record or an exception has paused since {@link #serve}. */
+    /**
+     * Returns the parts that a bad record or an exception has paused since {@link #serve}. Those of other processes of this
+     * pipeline appear within seconds.
+     */
     public List<PausedPart> paused() {
         return pausedParts().pauses().stream()
                 .map(each -> new PausedPart(
@@ -155,9 +158,18 @@ public final class Pipeline implements AutoCloseable {
                 .toList();
     }
 
-    /** Lets a paused part try again from its last commit. Returns false if it is no longer paused. */
+    /**
+     * Lets a paused part try again from its last commit, in all processes.
+     *
+     * @return false if the part is no longer paused
+     * @throws PipelineException if the log cannot be used
+     */
     public boolean resume(PausedPart part) {
-        return pausedParts().resume(part.name());
+        try {
+            return pausedParts().resume(part.name());
+        } catch (RuntimeException e) {
+            throw Failures.convert(e);
+        }
     }
 
     /**

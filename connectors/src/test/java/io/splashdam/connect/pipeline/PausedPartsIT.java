@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.PausedPart;
@@ -130,7 +131,9 @@ class PausedPartsIT {
             awaitRow("page", "still works");
             assertThat(get("/health").statusCode()).isEqualTo(200);
             assertThat(get("/ready").statusCode()).isEqualTo(200);
-            assertThat(get("/health").body()).contains("PAUSED", "offset 1", "hello");
+            assertThat(get("/health").body()).contains("\"status\":\"paused\"", "PAUSED", "offset 1", "hello");
+            assertThat(get("/metrics").body())
+                    .containsPattern("splashdam_application_state\\{application=\"shop-sums\",state=\"PAUSED\"} 1");
             assertThatThrownBy(() -> pipeline.awaitCaughtUp(SOON)).hasMessageContaining("offset 1");
         }
         assertThat(splashdam.client().partitionCount("shop-dead-letters")).isNegative();
@@ -140,7 +143,7 @@ class PausedPartsIT {
             awaitRow("all", "3");
             assertThat(read("shop-dead-letters")).containsExactly("hello");
             assertThat(pipeline.paused()).isEmpty();
-            assertThat(get("/health").body()).doesNotContain("PAUSED");
+            assertThat(get("/health").body()).contains("\"status\":\"ok\"").doesNotContain("PAUSED");
         }
     }
 
@@ -182,6 +185,41 @@ class PausedPartsIT {
             assertThat(skipped).hasSize(3);
             assertThat(read("shop-dead-letters"))
                     .containsExactlyInAnyOrder("{\"cents\":13}", "hello", "{\"cents\":13}");
+        }
+    }
+
+    @Test
+    void anotherProcessKnowsAPauseAndCanEndIt() throws Exception {
+        KafkaCluster cluster = KafkaCluster.at(splashdam.listen(0), Map.of());
+        int port = FreePorts.next();
+        // This process has no task of the application, so it never meets its records.
+        PipelineBuilder bystander = Pipeline.builder("shop")
+                .topic("copies", 1)
+                .sink("other", "copies", context -> new TableSink())
+                .set("console", "127.0.0.1:" + port);
+        try (Pipeline other = bystander.build(cluster);
+                Pipeline failing = shop("a").build(cluster)) {
+            other.serve();
+            failing.serve();
+            write("orders", "s1", "{\"cents\":1}", "hello", "{\"cents\":13}");
+
+            PausedPart unreadable = awaitPaused(other);
+            assertThat(failing.paused()).containsExactly(unreadable);
+            HttpResponse<String> health = get(port, "/health");
+            assertThat(health.statusCode()).isEqualTo(200);
+            assertThat(health.body()).contains("\"status\":\"paused\"", "app.sums", ", pid ", "hello");
+            assertThatThrownBy(() -> other.awaitCaughtUp(SOON))
+                    .hasMessageContainingAll("app.sums is paused in another process", "offset 1");
+
+            assertThat(other.skip(unreadable)).isTrue();
+            PausedPart thirteen = awaitPaused(other);
+            assertThat(thirteen.cause()).contains("thirteen");
+
+            functionFailure = null;
+            assertThat(other.resume(thirteen)).isTrue();
+            awaitRow("all", "14");
+            assertThat(read("shop-dead-letters")).containsExactly("hello");
+            assertThat(get(port, "/health").body()).contains("\"status\":\"ok\"");
         }
     }
 
@@ -427,8 +465,11 @@ class PausedPartsIT {
     }
 
     private HttpResponse<String> get(String path) throws Exception {
-        URI address =
-                URI.create("http://127.0.0.1:" + Broker.of(splashdam).console().port() + path);
+        return get(Broker.of(splashdam).console().port(), path);
+    }
+
+    private static HttpResponse<String> get(int port, String path) throws Exception {
+        URI address = URI.create("http://127.0.0.1:" + port + path);
         return HttpClient.newHttpClient()
                 .send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
     }

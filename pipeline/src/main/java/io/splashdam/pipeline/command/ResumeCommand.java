@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code resume}, for the tool and for programs. The console of the running pipeline does the work. */
+/** Implements {@code resume}, for the tool and for programs. The console of any process of the pipeline does the work. */
 @Command(
         name = "resume",
         sortOptions = false,
@@ -57,11 +57,12 @@ public final class ResumeCommand implements Runnable {
     private final OutputOptions output = new OutputOptions();
 
     /** @param record empty if the failure has no record that can be skipped */
-    record Row(String pipeline, String part, String record, String deadLetterTopic, String cause) {
+    record Row(String pipeline, String part, String process, String record, String deadLetterTopic, String cause) {
         static Row of(JsonNode pause) {
             return new Row(
                     pause.path("pipeline").asText(),
                     pause.path("part").asText(),
+                    pause.path("process").asText(),
                     pause.path("record").asText(),
                     pause.path("deadLetterTopic").asText(),
                     // Whoever can write a record chooses a part of this text.
@@ -104,15 +105,15 @@ public final class ResumeCommand implements Runnable {
         } else if (paused.isEmpty()) {
             terminal.err().println(nothingIsPaused());
         } else {
-            var table = new Table("PIPELINE", "PART", "RECORD", "CAUSE");
-            paused.forEach(row -> table.row(row.pipeline, row.part, row.record, row.cause));
+            var table = new Table("PIPELINE", "PART", "PROCESS", "RECORD", "CAUSE");
+            paused.forEach(row -> table.row(row.pipeline, row.part, row.process, row.record, row.cause));
             table.print(terminal.out());
         }
     }
 
     private String nothingIsPaused() {
-        return "the process with the console at " + console.address() + " has no paused part"
-                + (name.isEmpty() ? "" : " " + name) + (pipelineId == null ? "" : " of pipeline " + pipelineId);
+        return "the console at " + console.address() + " knows no paused part" + (name.isEmpty() ? "" : " " + name)
+                + (pipelineId == null ? "" : " of pipeline " + pipelineId);
     }
 
     private Row only(List<Row> paused) {

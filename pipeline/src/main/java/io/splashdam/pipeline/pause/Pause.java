@@ -1,9 +1,8 @@
 package io.splashdam.pipeline.pause;
 
-import io.splashdam.broker.console.PauseReport;
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.metrics.ThisProcess;
 import io.splashdam.streams.engine.operator.FailedRecord;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,11 +39,6 @@ record Pause(
         return new Pause(part, cause, failure, record, isTemporary, sinceMs, failedMs, true);
     }
 
-    /** Returns the name of the record, or an empty text. */
-    String recordName() {
-        return Objects.toString(record, "");
-    }
-
     /** Returns the sentences that say how the part continues. */
     String remedy() {
         if (isTemporary) {
@@ -57,18 +51,7 @@ record Pause(
         return skip + "When the cause is removed, use " + Remedy.RESUME + ", or start again";
     }
 
-    PauseReport report(String pipelineId) {
-        FailedRecord position = Objects.requireNonNullElse(record, new FailedRecord("", -1, -1, ""));
-        return new PauseReport(
-                pipelineId,
-                part.name(),
-                cause,
-                sinceMs,
-                isTemporary,
-                recordName(),
-                position.topic(),
-                position.partition(),
-                position.offset(),
-                part.deadLetterTopic());
+    PauseLog.Entry entry() {
+        return new PauseLog.Entry(ThisProcess.NAME, cause, sinceMs, isTemporary, record, part.deadLetterTopic());
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.pause;
 import io.splashdam.broker.console.PauseControl;
 import io.splashdam.broker.console.PauseReport;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.PipelineApplication;
@@ -19,21 +20,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Supervises the parts of a pipeline in this process. Thread-safe. The lock is not held while the log is used.
+ * Supervises the parts of a pipeline in this process, and knows the pauses of the others. Thread-safe. The lock is not held while the log is used.
  *
- * <p>A thread of its own retries temporary failures, and looks for the skips that users have allowed in other processes. It
- * begins with the first pause.
+ * <p>In a service, a thread of its own retries temporary failures, and exchanges pauses with the other processes.
  */
 public final class PausedParts implements PauseControl, ConnectorSupervisor, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PausedParts.class);
@@ -41,6 +43,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
 
     private final String pipelineId;
     private final SkipLog skips;
+    private final PauseLog pauseLog;
 
     /** Finds the text of the key {@code skip} in an error. */
     private final @Nullable Pattern skippedErrors;
@@ -54,16 +57,12 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     private volatile boolean isOpen;
     private volatile boolean hasFailedRecord;
 
-    /** Owned by the thread. */
-    private Check lastCheck = new Check(List.of(), -1);
-
-    /** Holds the pauses that have been compared with a {@linkplain SkipLog#version version} of the skips. */
-    private record Check(List<Pause> pauses, long version) {}
-
     /** @param skip the text in the errors of the records that are skipped, or null */
     public PausedParts(String pipelineId, LogClient logClient, @Nullable String skip, InstantSource clock) {
         this.pipelineId = pipelineId;
-        this.skips = new SkipLog(logClient, new PipelineRecords(logClient, pipelineId));
+        var records = new PipelineRecords(logClient, pipelineId);
+        this.skips = new SkipLog(logClient, records);
+        this.pauseLog = new PauseLog(records, this::here, this::resumeHere);
         this.skippedErrors = skip == null ? null : asWholeWords(skip.strip());
         this.clock = clock;
         this.checker = new Thread(this::checkUntilClosed, pipelineId + "-paused-parts");
@@ -104,6 +103,13 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         return Objects.requireNonNullElse(own, pipelineId + "-dead-letters");
     }
 
+    /** Begins the exchange with the other processes of a service. Called when the checks of its start have passed. */
+    public void start() {
+        if (isService) {
+            checker.start();
+        }
+    }
+
     /** Lets later failures of a service pause their parts. Until then, only the failure of a record in an application does so. */
     public void onOpen() {
         isOpen = true;
@@ -137,11 +143,11 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         return (isError ? failure.toString() : failure.getMessage()) + line;
     }
 
-    /** If the log cannot be used, the part pauses, and the decision is found later. */
+    /** If the log cannot be used, the part pauses, and finds the decision when it tries again. */
     private boolean isAllowed(SupervisedPart part, FailedRecord record, String error) {
         try {
             if (skippedErrors != null && skippedErrors.matcher(error).find()) {
-                skips.allow(part, record, error);
+                skips.allow(part.name(), part.deadLetterTopic(), record, error);
                 return true;
             }
             if (skips.allows(part, record)) {
@@ -191,9 +197,6 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         if (!isRepeated) {
             report(pause);
         }
-        if (checker.getState() == Thread.State.NEW) {
-            checker.start();
-        }
     }
 
     private static void report(Pause pause) {
@@ -210,8 +213,22 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     // ---------------------------------------------------------------- called by users
 
     @Override
-    public synchronized List<PauseReport> pauses() {
-        return pauses.values().stream().map(pause -> pause.report(pipelineId)).toList();
+    public List<PauseReport> pauses() {
+        return everywhere().entrySet().stream()
+                .map(each -> each.getValue().report(pipelineId, each.getKey()))
+                .toList();
+    }
+
+    /** Returns the pauses of all processes, by part. A pause of this process takes precedence. */
+    private Map<String, PauseLog.Entry> everywhere() {
+        Map<String, PauseLog.Entry> all = new TreeMap<>(pauseLog.elsewhere());
+        all.putAll(here());
+        return all;
+    }
+
+    private synchronized Map<String, PauseLog.Entry> here() {
+        return pauses.values().stream()
+                .collect(Collectors.toMap(pause -> pause.part().name(), Pause::entry));
     }
 
     /** Returns true if a record has failed that a user could have allowed to be skipped. */
@@ -224,48 +241,54 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         return skips.all();
     }
 
-    /** Returns the failure of the first part that waits for a user, or null. */
+    /** Returns the failure of the first part that waits for a user, in any process, or null. */
     public synchronized @Nullable PipelineException failure() {
-        return pauses.values().stream()
-                .filter(pause -> !pause.isTemporary())
-                .map(pause -> new PipelineException(
-                        PipelineException.Reason.FAILED, pause.part().name() + ": " + pause.cause(), pause.failure()))
+        return pauses().stream()
+                .filter(report -> !report.isRetrying())
+                .map(this::failureOf)
                 .findFirst()
                 .orElse(null);
     }
 
+    private PipelineException failureOf(PauseReport report) {
+        Pause own = pauses.get(report.part());
+        return own == null
+                ? new PipelineException(Reason.FAILED, pausedElsewhere(report))
+                : new PipelineException(Reason.FAILED, report.part() + ": " + report.cause(), own.failure());
+    }
+
+    private static String pausedElsewhere(PauseReport report) {
+        return report.part() + " is paused in another process (" + report.process() + "): " + report.cause();
+    }
+
     @Override
-    public synchronized boolean resume(String part) {
+    public boolean resume(String part) {
+        boolean isPaused = everywhere().containsKey(part);
+        if (isPaused) {
+            pauseLog.resume(part);
+        }
+        return isPaused;
+    }
+
+    @Override
+    public boolean skip(String part, String recordName) {
+        PauseLog.Entry pause = everywhere().get(part);
+        FailedRecord record = pause == null ? null : pause.record();
+        if (pause == null || record == null || !pause.recordName().equals(recordName)) {
+            return false;
+        }
+        // The record fails once more, and its part then finds the decision.
+        skips.allow(part, pause.deadLetterTopic(), record, pause.cause());
+        pauseLog.resume(part);
+        return true;
+    }
+
+    private synchronized void resumeHere(String part) {
         Pause pause = pauses.remove(part);
         if (pause != null) {
             log.info("{} continues from its last commit", part);
             pause.part().hideCause();
             pause.part().resume();
-        }
-        return pause != null;
-    }
-
-    @Override
-    public boolean skip(String part, String recordName) {
-        Pause pause = find(part);
-        FailedRecord record = pause == null ? null : pause.record();
-        if (pause == null || record == null || !pause.recordName().equals(recordName)) {
-            return false;
-        }
-        skips.allow(pause.part(), record, pause.cause());
-        resumeWithout(pause.part(), record);
-        return true;
-    }
-
-    private synchronized @Nullable Pause find(String part) {
-        return pauses.get(part);
-    }
-
-    private synchronized void resumeWithout(SupervisedPart part, FailedRecord record) {
-        part.allowSkip(record);
-        Pause present = pauses.get(part.name());
-        if (present != null && record.equals(present.record())) {
-            resume(part.name());
         }
     }
 
@@ -273,34 +296,35 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
 
     private void checkUntilClosed() {
         try {
-            while (!closed.await(CHECK_MS, TimeUnit.MILLISECONDS)) {
-                List<Pause> present = retryAndList();
-                try {
-                    followSkips(present);
-                } catch (RuntimeException e) {
-                    log.debug("The skips of pipeline {} cannot be read", pipelineId, e);
-                }
-            }
+            do {
+                retry();
+                useLog(this::exchange);
+            } while (!closed.await(CHECK_MS, TimeUnit.MILLISECONDS));
+            useLog(pauseLog::leave);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void followSkips(List<Pause> present) {
-        Check check = new Check(present, present.isEmpty() ? -1 : skips.version());
-        if (check.equals(lastCheck)) {
-            return;
+    private void useLog(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException e) {
+            log.debug("The pauses of pipeline {} cannot be exchanged", pipelineId, e);
         }
-        for (Pause pause : present) {
-            FailedRecord record = pause.record();
-            if (record != null && skips.allows(pause.part(), record)) {
-                resumeWithout(pause.part(), record);
-            }
-        }
-        lastCheck = check;
     }
 
-    private synchronized List<Pause> retryAndList() {
+    private void exchange() {
+        Set<String> known = pauseLog.elsewhere().keySet();
+        pauseLog.exchange();
+        pauseLog.elsewhere().forEach((part, pause) -> {
+            if (!known.contains(part)) {
+                log.warn(pausedElsewhere(pause.report(pipelineId, part)));
+            }
+        });
+    }
+
+    private synchronized void retry() {
         long nowMs = clock.millis();
         for (Pause pause : List.copyOf(pauses.values())) {
             SupervisedPart part = pause.part();
@@ -313,7 +337,6 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
                 part.resume();
             }
         }
-        return List.copyOf(pauses.values());
     }
 
     /** Waits briefly for the thread, which would open the connections of the log client again. */

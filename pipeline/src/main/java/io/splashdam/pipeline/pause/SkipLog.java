@@ -26,10 +26,10 @@ record SkipLog(LogClient logClient, PipelineRecords records) {
     private static final int MAX_ERROR_CHARS = 500;
 
     /** Stores a decision, after it has created the topic for the dead letter. */
-    void allow(SupervisedPart part, FailedRecord record, String error) {
-        createTopic(part);
+    void allow(String part, String deadLetterTopic, FailedRecord record, String error) {
+        createTopic(deadLetterTopic);
         String shown = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS));
-        records.put(SKIP, name(part, record), new Skip(part.name(), shown));
+        records.put(SKIP, name(part, record), new Skip(part, shown));
     }
 
     List<Skip> all() {
@@ -38,31 +38,26 @@ record SkipLog(LogClient logClient, PipelineRecords records) {
 
     /** Returns true if there is a decision for the record. The topic for the dead letter then exists. */
     boolean allows(SupervisedPart part, FailedRecord record) {
-        boolean isAllowed = records.get(SKIP, name(part, record)).isPresent();
+        boolean isAllowed = records.get(SKIP, name(part.name(), record)).isPresent();
         if (isAllowed) {
-            createTopic(part);
+            createTopic(part.deadLetterTopic());
         }
         return isAllowed;
     }
 
-    /** Returns a number that changes with each decision. It is much cheaper than {@link #allows}. */
-    long version() {
-        return records.version(SKIP);
-    }
-
-    private void createTopic(SupervisedPart part) {
-        logClient.createTopicIfAbsent(part.deadLetterTopic(), 1, LogClient.forEventTimes(Map.of()));
+    private void createTopic(String deadLetterTopic) {
+        logClient.createTopicIfAbsent(deadLetterTopic, 1, LogClient.forEventTimes(Map.of()));
     }
 
     /**
      * Names a line of a file by the file and its content, because an edit moves the other lines, and a recalculation gives them new
      * offsets. Any other record is named by its position. A topic that has been created again has other records at the same offsets.
      */
-    private String name(SupervisedPart part, FailedRecord record) {
+    private String name(String part, FailedRecord record) {
         if (record.topic().isEmpty()) {
-            return part.name() + "/" + withoutLineNumber(record.toString());
+            return part + "/" + withoutLineNumber(record.toString());
         }
-        return part.name() + "/" + line(record).orElseGet(() -> logClient.topicId(record.topic()) + "/" + record);
+        return part + "/" + line(record).orElseGet(() -> logClient.topicId(record.topic()) + "/" + record);
     }
 
     /** Reads a record from its topic, and returns its name if it is a line of a file. */

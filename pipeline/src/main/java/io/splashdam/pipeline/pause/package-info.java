@@ -8,6 +8,8 @@
  *                       └─► paused ─ skip ─► SkipLog ───────────────┘
  *                              └──── resume, or a temporary cause ─► again from the last commit
  * </pre>
+ *
+ * <p>{@code PauseLog} shows each pause to the other processes, which can skip and resume too (ADR 243).
  */
 @NullMarked
 package io.splashdam.pipeline.pause;

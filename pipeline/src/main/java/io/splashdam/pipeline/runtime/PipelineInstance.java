@@ -218,6 +218,7 @@ public final class PipelineInstance implements AutoCloseable {
         connectors.hold().hold();
         connectors.hold().setOwner(targetOwner());
         new StartChecks(this).checkAndCreateTopics(isService);
+        paused.start();
         apps.forEach(app -> app.streams().start());
         started.connectors().forEach(this::start);
         log.info(

@@ -1,4 +1,4 @@
-// The paused parts of the pipelines in this process. They appear above each screen.
+// The paused parts of the pipelines that run in this process, also those of their other processes. They appear above each screen.
 import { html, useSession, useState } from './ui.js'
 import { post, usePoll } from './api.js'
 import { href, path } from './route.js'
@@ -11,7 +11,7 @@ export function PausedParts() {
   const { hasBroker } = useSession()
   return html`${parts.map(pause => html`<section class="notice bad pause" key=${pause.pipeline + pause.part} aria-label="Paused ${pause.part}">
       <div>
-        <b>${pause.part} is paused${pause.isRetrying && ', and tries again by itself'}</b> since ${timestamp(pause.sinceMs)}<br/>${pause.cause}
+        <b>${pause.part} is paused${pause.isRetrying && ', and tries again by itself'}</b> since ${timestamp(pause.sinceMs)}, on ${pause.process}<br/>${pause.cause}
       </div>
       <div class="acts">
         ${hasBroker && pause.topic && html`<a class="act" href=${messageLink(pause)}>Show the record</a>`}

@@ -2,9 +2,9 @@ package io.splashdam.broker.console;
 
 import java.util.List;
 
-/** Lets a console continue the paused parts of a pipeline in its process. Thread-safe. */
+/** Lets a console continue the paused parts of a pipeline, in any of its processes. Thread-safe. */
 public interface PauseControl {
-    /** Returns the paused parts in the order of their names. */
+    /** Returns the paused parts in the order of their names. Does not block. */
     List<PauseReport> pauses();
 
     /** Lets a part try again from its last commit. Returns false if it is not paused. */

@@ -12,6 +12,7 @@ final class Probes {
     private final @Nullable Health broker;
     private final List<Health> all = new ArrayList<>();
     private final Map<String, List<JsonObject>> sections = new LinkedHashMap<>();
+    private final List<PauseReport> pauses;
     private final boolean showsDetails;
 
     /** @param showsDetails false to leave out names and reasons, which can contain paths, topics and data */
@@ -23,6 +24,20 @@ final class Probes {
         }
         site.applications().forEach(application -> add("applications", application));
         site.connectors().forEach(connector -> add("connectors", connector));
+        this.pauses = site.pauseControls().stream()
+                .flatMap(control -> control.pauses().stream())
+                .toList();
+        if (!pauses.isEmpty()) {
+            sections.put("paused", pauses.stream().map(Probes::describe).toList());
+        }
+    }
+
+    private static JsonObject describe(PauseReport pause) {
+        return new JsonObject()
+                .with("pipeline", pause.pipeline())
+                .with("part", pause.part())
+                .with("process", pause.process())
+                .with("reason", pause.cause());
     }
 
     private void add(String section, Component component) {
@@ -37,7 +52,8 @@ final class Probes {
     /** Liveness: returns status 503 only if a restart would help. Other problems are reported with status 200. */
     Page health() {
         boolean isHealthy = all.stream().noneMatch(Health::isFailed);
-        return page(isHealthy, new JsonObject().with("status", isHealthy ? "ok" : "failed"));
+        String alive = pauses.isEmpty() ? "ok" : "paused";
+        return page(isHealthy, new JsonObject().with("status", isHealthy ? alive : "failed"));
     }
 
     /** Readiness: returns status 503 while not all requests can be served. */
