@@ -77,7 +77,7 @@ public record JdbcSource(
             }
         }
         JdbcPosition position = JdbcPosition.parse(committed.get(table), timestamp != null);
-        return JdbcSourceReader.open(this, context.isOnce(), position, new WriterId(committed));
+        return JdbcSourceReader.open(this, position, new WriterId(committed));
     }
 
     /** Returns no findings. Does not connect to the database. */

@@ -28,7 +28,6 @@ final class JdbcSourceReader implements Source {
     private static final int MAX_COUNT_SECONDS = 10;
 
     private final JdbcSource source;
-    private final boolean isOnce;
     private final Connection connection;
     private final DatabaseTable databaseTable;
     private final SourceColumn id;
@@ -37,14 +36,10 @@ final class JdbcSourceReader implements Source {
     private final WriterId writer;
     private final @Nullable OpenInserts openInserts;
     private @Nullable JdbcPosition position;
-    private boolean isAtEnd;
-    private boolean hasBacklog;
 
-    private JdbcSourceReader(
-            JdbcSource source, boolean isOnce, Connection connection, @Nullable JdbcPosition position, WriterId writer)
+    private JdbcSourceReader(JdbcSource source, Connection connection, @Nullable JdbcPosition position, WriterId writer)
             throws IOException, SQLException {
         this.source = source;
-        this.isOnce = isOnce;
         this.connection = connection;
         this.position = position;
         this.writer = writer;
@@ -63,11 +58,11 @@ final class JdbcSourceReader implements Source {
         }
     }
 
-    static JdbcSourceReader open(JdbcSource source, boolean isOnce, @Nullable JdbcPosition position, WriterId writer)
+    static JdbcSourceReader open(JdbcSource source, @Nullable JdbcPosition position, WriterId writer)
             throws IOException {
         Connection connection = source.database().connectForText();
         return source.database().openTable(connection, source.table(), () -> {
-            JdbcSourceReader reader = new JdbcSourceReader(source, isOnce, connection, position, writer);
+            JdbcSourceReader reader = new JdbcSourceReader(source, connection, position, writer);
             reader.warnOfRowsThatAreNotRead();
             return reader;
         });
@@ -133,6 +128,7 @@ final class JdbcSourceReader implements Source {
     @Override
     public boolean poll(SourceOutput output, long maxBytes) throws IOException {
         String sql = sql();
+        boolean isFull;
         try {
             String limit = openInserts == null
                     ? null
@@ -142,17 +138,15 @@ final class JdbcSourceReader implements Source {
                 select.setMaxRows(source.maxRows());
                 bind(select, limit);
                 try (ResultSet rows = select.executeQuery()) {
-                    read(rows, writer.marking(output), maxBytes);
+                    isFull = read(rows, writer.marking(output), maxBytes);
                 }
             }
-            isAtEnd &= openInserts == null || !openInserts.isWaiting();
             // Ends the transaction, so that the next query sees new rows.
             connection.commit();
         } catch (SQLException e) {
             throw SqlFailure.of(source.database(), sql, e);
         }
-        // A run also waits for the inserts that have begun.
-        return isOnce ? !isAtEnd : hasBacklog;
+        return isFull || (openInserts != null && openInserts.withholdsFirstRows());
     }
 
     private String sql() {
@@ -222,7 +216,8 @@ final class JdbcSourceReader implements Source {
         }
     }
 
-    private void read(ResultSet rows, SourceOutput output, long maxBytes) throws SQLException, IOException {
+    /** Returns true if the page is full, so that more rows may follow. */
+    private boolean read(ResultSet rows, SourceOutput output, long maxBytes) throws SQLException, IOException {
         reader.expectSameColumns(rows);
         SourceColumn timestamp = time;
         long bytes = 0;
@@ -238,11 +233,10 @@ final class JdbcSourceReader implements Source {
                 throw new IOException(source.table() + ": " + e.getMessage(), e);
             }
         }
-        isAtEnd = count == 0;
-        hasBacklog = !isAtEnd && (count == source.maxRows() || bytes >= maxBytes);
-        if (!isAtEnd && position != null) {
+        if (count > 0 && position != null) {
             output.setOffset(source.table(), position.toString());
         }
+        return count == source.maxRows() || bytes >= maxBytes;
     }
 
     /** Passes one row to the output. Returns the size of the record in bytes. */

@@ -34,7 +34,11 @@ final class MysqlInserts implements OpenInserts {
     /** Each insert with a smaller id has had the time to write its row. */
     private @Nullable BigDecimal settled;
 
-    private boolean isWaiting;
+    /** The highest id at the first poll; null if the table was empty. */
+    private @Nullable BigDecimal firstHighest;
+
+    private boolean hasPolled;
+    private boolean withholdsFirstRows;
     private long polls;
 
     MysqlInserts(DatabaseTable table, SourceColumn id, int maxRows) {
@@ -49,10 +53,14 @@ final class MysqlInserts implements OpenInserts {
         String next = "SELECT " + id + " FROM " + table.sql() + " WHERE " + id
                 + (last == null ? " IS NOT NULL" : " > " + last.toPlainString()) + " ORDER BY 1 LIMIT " + maxRows;
         settle(connection);
+        if (!hasPolled) {
+            firstHighest = candidate;
+            hasPolled = true;
+        }
         List<BigDecimal> written = read(connection, "READ UNCOMMITTED", next);
         Set<BigDecimal> committed =
                 written.isEmpty() ? Set.of() : new HashSet<>(read(connection, "READ COMMITTED", next));
-        isWaiting = false;
+        boolean isWaiting = false;
         for (BigDecimal each : written) {
             if (!committed.contains(each) || mayFollowOpenInsert(each, last)) {
                 isWaiting = true;
@@ -64,12 +72,14 @@ final class MysqlInserts implements OpenInserts {
         if (isWaiting && ++polls == POLLS_BEFORE_WARNING) {
             log.warn("{}: new rows wait for the end of a transaction that has inserted an earlier row", table.name());
         }
+        boolean hasMore = isWaiting || written.size() == maxRows;
+        withholdsFirstRows = hasMore && firstHighest != null && (last == null || last.compareTo(firstHighest) < 0);
         return last == null ? null : last.toPlainString();
     }
 
     @Override
-    public boolean isWaiting() {
-        return isWaiting;
+    public boolean withholdsFirstRows() {
+        return withholdsFirstRows;
     }
 
     private void settle(Connection connection) throws SQLException {

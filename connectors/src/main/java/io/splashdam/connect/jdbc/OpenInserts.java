@@ -26,6 +26,9 @@ interface OpenInserts {
     @Nullable
     String completeUpTo(Connection connection, @Nullable String position) throws SQLException;
 
-    /** Returns true if there are rows that cannot be read yet. */
-    boolean isWaiting();
+    /**
+     * Returns true if the last {@link #completeUpTo} has not reached the rows that existed at the first one. Later rows do not
+     * count, because a busy table always has some that cannot be read yet.
+     */
+    boolean withholdsFirstRows();
 }

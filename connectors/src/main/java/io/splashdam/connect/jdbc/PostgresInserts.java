@@ -34,6 +34,7 @@ final class PostgresInserts implements OpenInserts {
     private @Nullable String candidate;
     private @Nullable String complete;
     private long polls;
+    private boolean hasPassedFirstRows;
 
     PostgresInserts(DatabaseTable table, SourceColumn id) {
         this.table = table;
@@ -42,6 +43,9 @@ final class PostgresInserts implements OpenInserts {
 
     @Override
     public @Nullable String completeUpTo(Connection connection, @Nullable String position) throws SQLException {
+        if (complete == null) {
+            complete = position;
+        }
         if (isWaiting()) {
             awaited.retainAll(writers(connection));
         } else {
@@ -51,6 +55,7 @@ final class PostgresInserts implements OpenInserts {
         }
         if (!isWaiting()) {
             complete = candidate;
+            hasPassedFirstRows = true;
         } else if (++polls == POLLS_BEFORE_WARNING) {
             log.warn(
                     "{}: new rows wait for the end of the transactions {}, which may have earlier rows",
@@ -62,7 +67,11 @@ final class PostgresInserts implements OpenInserts {
     }
 
     @Override
-    public boolean isWaiting() {
+    public boolean withholdsFirstRows() {
+        return !hasPassedFirstRows;
+    }
+
+    private boolean isWaiting() {
         return !awaited.isEmpty();
     }
 

@@ -144,6 +144,27 @@ class PostgresJdbcIT extends JdbcContract {
         }
     }
 
+    @Test
+    void theFirstLoadWaitsForAnOpenInsertButNotForLaterOnes() throws Exception {
+        try (Connection first = connect();
+                Connection second = connect()) {
+            String insert = "INSERT INTO busy DEFAULT VALUES";
+            Tables.execute(first, "DROP TABLE IF EXISTS busy", "CREATE TABLE busy (id SERIAL PRIMARY KEY)", insert);
+            Tables.execute(first, "BEGIN", insert);
+            CollectingOutput read = new CollectingOutput();
+            try (Polled source =
+                    TestSource.of(JdbcSource.of(database(), "busy", "id")).open(read)) {
+                assertThat(source.poll(read, 1000)).as("the load is open").isTrue();
+
+                Tables.execute(second, "BEGIN", insert);
+                Tables.execute(first, "COMMIT");
+                assertThat(source.poll(read, 1000)).isFalse();
+                assertThat(read.keys).containsExactly("1");
+                assertThat(source.poll(read, 1000)).isFalse();
+            }
+        }
+    }
+
     /**
      * A column without a time zone contains the local time of the program that writes it, whose time zone may differ
      * from that of the connector.
