@@ -13,6 +13,12 @@ final class ColumnTypes {
     /** A column of SQLite whose texts sort in the order of time, because the sink writes UTC as {@code +00:00}. */
     static final String SQLITE_INSTANT = "TIMESTAMPTZ TEXT";
 
+    /**
+     * Tells 'a' from 'A' and from 'a ', which {@code utf8mb4_bin} would treat as the same key. MariaDB executes only the first
+     * comment, and MySQL only the second one.
+     */
+    private static final String MYSQL_EXACT_COLLATION = "/*M! utf8mb4_nopad_bin */ /*!80017 utf8mb4_0900_bin */";
+
     private static final String DAY = "\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])";
     private static final String TIME = DAY + "T\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?";
     private static final Pattern DATE = Pattern.compile(DAY);
@@ -66,8 +72,7 @@ final class ColumnTypes {
     static String sql(FieldType type, Dialect dialect, boolean isKey) {
         String text = switch (dialect) {
             case H2 -> "VARCHAR";
-            // The default collation treats 'a' and 'A' as the same key.
-            case MYSQL -> isKey ? "VARCHAR(255) COLLATE utf8mb4_bin" : "LONGTEXT";
+            case MYSQL -> isKey ? "VARCHAR(255) COLLATE " + MYSQL_EXACT_COLLATION : "LONGTEXT";
             default -> "TEXT";
         };
         boolean isStandard = dialect == Dialect.POSTGRESQL || dialect == Dialect.H2;

@@ -104,7 +104,9 @@ public record Database(String url, Map<String, String> properties, int timeoutMs
         } else if (dialect == Dialect.MYSQL) {
             try (Statement statement = connection.createStatement()) {
                 // Otherwise a server that is not strict would change the values that do not fit their columns.
-                statement.execute("SET sql_mode = CONCAT_WS(',', NULLIF(@@sql_mode, ''), 'STRICT_ALL_TABLES')");
+                // Any server would replace the id 0 by the next one, which another record may have.
+                statement.execute(
+                        "SET sql_mode = CONCAT_WS(',', NULLIF(@@sql_mode, ''), 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO')");
             }
         }
     }

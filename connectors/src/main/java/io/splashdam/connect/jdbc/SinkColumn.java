@@ -3,6 +3,7 @@ package io.splashdam.connect.jdbc;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.row.BadRowException;
 import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -26,6 +27,11 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     private static final Pattern HEX = Pattern.compile("\\\\x([0-9a-fA-F]{2})*+");
 
     private static final Pattern UTC_TIME = Pattern.compile("^(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+)Z$");
+    private static final Pattern INTEGER_TYPE = Pattern.compile("(tiny|small|medium|big)?int(eger|\\d)?( unsigned)?");
+
+    /** Matches 12.000, which is 12 in English and 12,000 in German. */
+    private static final Pattern GROUPED = Pattern.compile("[+-]?[1-9]\\d{0,2}\\.\\d{3}");
+
     private static final Pattern SQLITE_REAL = Pattern.compile("real|floa|doub");
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d++(\\.\\d*+)?([eE][+-]?\\d{1,4})?");
@@ -114,6 +120,9 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
         if (value == null || isEmptyForNull(value)) {
             return null;
         }
+        if (type == null || type.kind() == FieldType.Kind.TEXT) {
+            checkInteger(value);
+        }
         if (dialect == Dialect.SQLITE) {
             if (column.typeName().equalsIgnoreCase(ColumnTypes.SQLITE_INSTANT)) {
                 // 10:00:00Z would sort after 10:00:00.250Z.
@@ -133,6 +142,18 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             }
         }
         return value;
+    }
+
+    private void checkInteger(Object value) throws BadRowException {
+        if (value instanceof String text
+                && text.indexOf('.') > 0
+                && INTEGER_TYPE.matcher(column.typeName()).matches()
+                && GROUPED.matcher(text.strip()).matches()) {
+            throw mismatch(
+                    value,
+                    "it may have a decimal point or a separator of thousands; for a CSV file, set csv.locale and csv.locale.columns"
+                            + Remedy.inJava("withLocale"));
+        }
     }
 
     /** Converts a value for a column that can hold numbers. */

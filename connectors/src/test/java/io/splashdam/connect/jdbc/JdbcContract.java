@@ -150,6 +150,16 @@ abstract class JdbcContract {
     }
 
     @Test
+    void aTextThatMayHaveASeparatorOfThousandsIsRejectedForAnInteger() throws Exception {
+        Tables.execute(connection, "DROP TABLE IF EXISTS counts", "CREATE TABLE counts (n BIGINT)");
+
+        var rejected = Delivery.deliver(JdbcSink.into(database(), "counts"), "{\"n\":\"12.000\"}", "{\"n\":12000}");
+
+        assertThat(rejected.get(0L)).contains("12.000", "csv.locale");
+        assertThat(Tables.rows(connection, "SELECT n FROM counts")).containsExactly("12000");
+    }
+
+    @Test
     void aValueThatIsNoObjectIsRejected() throws Exception {
         try (Sink sink = open(inserting())) {
             for (String value : List.of("[1]", "no", "{\"item\"")) {

@@ -197,6 +197,67 @@ abstract class MysqlContract {
     }
 
     @Test
+    void theRowsBehindAGapBelongToTheFirstLoad() throws Exception {
+        sql("CREATE TABLE orders (id INT PRIMARY KEY)", "INSERT INTO orders VALUES (1), (3), (4)");
+        CollectingOutput read = new CollectingOutput();
+
+        try (Polled open =
+                TestSource.of(JdbcSource.of(database, "orders", "id")).open(read)) {
+            await().pollInSameThread().until(() -> !open.poll(read, 1000));
+        }
+
+        assertThat(read.keys).containsExactly("1", "3", "4");
+    }
+
+    @Test
+    void aRunEndsBesideAWriterThatLeavesGaps() throws Exception {
+        sql(
+                "CREATE TABLE orders (id INT AUTO_INCREMENT PRIMARY KEY)",
+                "SET auto_increment_increment = 2",
+                "INSERT INTO orders VALUES (), ()");
+        CollectingOutput read = new CollectingOutput();
+
+        try (Polled open =
+                TestSource.of(JdbcSource.of(database, "orders", "id")).once().open(read)) {
+            await().pollInSameThread().until(() -> {
+                open.poll(read, 1000);
+                sql("INSERT INTO orders VALUES ()");
+                return open.isExhausted();
+            });
+        }
+
+        assertThat(read.keys).startsWith("1", "3");
+    }
+
+    @Test
+    void theIdZeroIsWrittenAsItIs() throws Exception {
+        sql("CREATE TABLE items (id INT AUTO_INCREMENT PRIMARY KEY, n INT)");
+
+        deliver(JdbcSink.into(database, "items"), "{'id':0,'n':7}", "{'id':1,'n':8}", "{'n':9}");
+
+        assertThat(rows("SELECT n, id > 0 FROM items ORDER BY id")).containsExactly("7 0", "8 1", "9 1");
+    }
+
+    @Test
+    void aCreatedTableKeepsKeysThatDifferInASpaceAtTheirEnd() throws Exception {
+        deliver(
+                JdbcSink.into(database, "made").replacing("name").creatingTable(),
+                "{'name':'Smith'}",
+                "{'name':'Smith '}",
+                "{'name':'smith'}");
+
+        assertThat(rows("SELECT COUNT(*) FROM made")).containsExactly("3");
+    }
+
+    @Test
+    void aNumberWithTwoMeaningsIsRejectedForAnInteger() throws Exception {
+        sql("CREATE TABLE items (n BIGINT)");
+
+        assertThat(deliver(JdbcSink.into(database, "items"), "{'n':'12.000'}", "{'n':'17.0'}"))
+                .containsOnlyKeys(0L);
+    }
+
+    @Test
     void aKeyWithoutAUniqueIndexIsRefused() throws Exception {
         sql("CREATE TABLE prices (item VARCHAR(9), shop INT, KEY (item), UNIQUE (item, shop))");
 
