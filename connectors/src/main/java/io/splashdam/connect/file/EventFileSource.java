@@ -135,9 +135,6 @@ final class EventFileSource implements Source {
         FileListing listing = moved.list(watch);
         writes.watch(listing.files().stream().map(DataFile::path).toList());
         growing.retain(listing);
-        if (files.isOnce()) {
-            listing.expectNoUnfinishedJob();
-        }
         try {
             FileComparison comparison = offsets.compare(listing, growing);
             watch.onChecked(comparison.checkedBytes());
@@ -152,6 +149,9 @@ final class EventFileSource implements Source {
                 select(listing, comparison.edited());
                 offsets.deleteUnusedReadings();
             } else if (!listing.unfinishedJobs().isEmpty()) {
+                if (files.isOnce()) {
+                    listing.expectNoUnfinishedJob();
+                }
                 warnOnce(listing.unfinishedJobs().get(0) + ". The source reads no file until the job has ended");
             } else if (files.isOnce() || !mayBeRewritten(listing, comparison)) {
                 throw ForeignOffsets.failure(files, comparison.edits());

@@ -43,7 +43,10 @@ final class EventReview {
     InputReview review() throws IOException {
         WriterId writer = offsets.writer();
         List<String> obstacles = new ArrayList<>(offsets.foreign().obstacles());
-        obstacles.addAll(listing.unfinishedJobs());
+        if (!edits.isEmpty()) {
+            // A job that only adds files does no harm.
+            obstacles.addAll(listing.unfinishedJobs());
+        }
         if (files.isMirror() || !offsets.foreign().isEmpty()) {
             // The records of a former table are known by their keys only.
             Kind kind = files.isMirror() ? Kind.MIRROR : Kind.KEYED_FEED;

@@ -2,6 +2,7 @@ package io.splashdam.connect.file;
 
 import io.splashdam.connect.file.FilePosition.Content;
 import io.splashdam.connect.file.RecordReader.BadHeader;
+import io.splashdam.connect.format.JsonElements;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.PathFields;
 import io.splashdam.connect.format.RecordFormat;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads a data file of text, which may be compressed, and keeps the checksum of all that it has read. */
 final class TextFileReader implements DataFileReader {
     private static final int MAX_MARK_BYTES = 4;
+
+    /** The brackets of an array are within this many bytes of the two ends of its file. */
+    private static final int BRACKET_BYTES = 256;
 
     private final DataFiles files;
     private final DataFile file;
@@ -146,6 +150,9 @@ final class TextFileReader implements DataFileReader {
         if (result == RecordReader.Result.CHANGED) {
             return Result.CHANGED;
         }
+        if (isComplete && files.format() instanceof JsonLines && !reader.isDamaged()) {
+            rejectUnfinishedArray(output);
+        }
         isFinished = isComplete || reader.isDamaged() || reader.file().endsAt(reader.position());
         growing.remember(file, reader.file(), reader.runningChecksum());
         return isFinished ? Result.END : Result.UNFINISHED;
@@ -157,6 +164,22 @@ final class TextFileReader implements DataFileReader {
         } catch (BadHeader e) {
             reader.rejectLines(e);
             return reader.read(output, file.name(), maxBytes, isComplete);
+        }
+    }
+
+    /** A writer that has crashed between two elements leaves only valid records. */
+    private void rejectUnfinishedArray(SourceOutput output) throws IOException {
+        long end = reader.position();
+        int count = (int) Math.min(end, BRACKET_BYTES);
+        if (JsonElements.beginsArray(bytesAt(reader.file(), 0, count))) {
+            byte[] tail = bytesAt(reader.file(), end - count, count);
+            if (JsonElements.lacksEndOfArray(tail)) {
+                output.reject(
+                        file.name(),
+                        file.path().toString(),
+                        tail,
+                        "ends within its array; replace it with a complete copy");
+            }
         }
     }
 

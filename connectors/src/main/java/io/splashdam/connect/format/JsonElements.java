@@ -1,5 +1,7 @@
 package io.splashdam.connect.format;
 
+import java.nio.charset.StandardCharsets;
+
 /**
  * Finds the ends of the objects of a JSON array without parsing them. It needs no state, so reading can continue after any
  * object. A record includes the bracket or comma before its object, and the rest of its line unless another element follows. Pure.
@@ -33,6 +35,22 @@ public final class JsonElements {
         int comma = skip(" \t", bytes, end, to);
         int next = comma < to && bytes[comma] == ',' ? skip(" \t\r", bytes, comma + 1, to) : to;
         return next < to && bytes[next] != '\n' ? comma : RecordFormat.lineEnd(bytes, end, to);
+    }
+
+    /** Returns true if the first bytes of a file begin an array of objects. */
+    public static boolean beginsArray(byte[] head) {
+        return visible(head).startsWith("[{");
+    }
+
+    /** Returns true if the last bytes of a file have something else than the end of an array. */
+    public static boolean lacksEndOfArray(byte[] tail) {
+        String text = visible(tail);
+        return !text.isEmpty() && !text.endsWith("]");
+    }
+
+    /** Keeps the visible characters of ASCII. This removes whitespace, byte order marks, and the zero bytes of UTF-16. */
+    private static String visible(byte[] bytes) {
+        return new String(bytes, StandardCharsets.ISO_8859_1).replaceAll("[^!-~]", "");
     }
 
     /** Returns true if a record ends before its object does. */

@@ -415,14 +415,18 @@ class EventFilesTest extends DataFilesFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aFolderThatSparkIsWritingIsAnObstacle(boolean isTable) throws IOException {
+    void aFolderThatSparkIsOverwritingIsAnObstacle(boolean isTable) throws IOException {
         DataFiles events = files("**/*.csv").as(CsvLines.of("id"));
         SourceConnector files = isTable ? TestSource.of(events).asTable() : events;
+        write("old.csv", "id\n0\n");
+        run(files);
+        Files.delete(path("old.csv"));
         write("part-0.csv", "id\n1\n");
         write("_temporary/0/part-1.csv", "id\n2\n");
 
         assertThat(review(files).obstacles()).singleElement().asString().contains("still writing", "_temporary");
         assertThatThrownBy(() -> run(files)).hasMessageContaining("still writing");
+        out.offsets.clear();
         assertThat(run(feed("**/*.csv").as(CsvLines.of("id")))).hasSize(1);
     }
 

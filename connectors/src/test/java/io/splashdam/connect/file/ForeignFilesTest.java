@@ -220,13 +220,33 @@ class ForeignFilesTest extends DataFilesFixture {
     @Test
     void anArrayIsStreamedAndItsErrorsNameTheirLines() throws IOException {
         String elements = "{\"id\":1},".repeat(100_000);
-        write("a", "[" + elements + "\n {\n\"id\":2\n },\n {\n\"id\":x\n },\n {\"id\":3\n {\"id\":4}\n");
+        write("a", "[" + elements + "\n {\n\"id\":2\n },\n {\n\"id\":x\n },\n {\"id\":3\n {\"id\":4}\n]");
 
         assertThat(run(files("a").as(new JsonLines("id")).withMaxRecordBytes(100)))
                 .hasSize(100_002);
         assertThat(out.rejected).hasSize(2);
         assertThat(out.rejected.get(0)).contains("a line 5", "line 2 of the object");
         assertThat(out.rejected.get(1)).contains("a line 8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[\n  {'id':1},\n  {'id':2},\n", "[{'id':1},{'id':2}", "[{'id':1},\n{'id':2}\n"})
+    void anArrayWithoutItsEndIsRejected(String text) throws IOException {
+        Files.writeString(path("a"), text.replace('\'', '"'), UTF_8);
+        Files.writeString(path("b"), text.replace('\'', '"'), UTF_16);
+
+        assertThat(run(files("*").as(new JsonLines("id")))).hasSize(4);
+
+        assertThat(out.rejected).hasSize(2).allMatch(error -> error.contains("ends within its array"));
+    }
+
+    @Test
+    void aMirrorIgnoresAJobOfSparkThatHasDeletedNoFile() throws IOException {
+        write("part-0", "one\n");
+        write("_temporary/0/part-1", "two\n");
+
+        assertNoFindings(files("**"));
+        assertThat(run(files("**"))).containsExactly("one");
     }
 
     private static byte[] zip(String text, String... names) throws IOException {
