@@ -219,13 +219,19 @@ public final class StreamThread {
     /** Returns true when the thread may start again. The delay limits the CPU time that is lost if it fails again at once. */
     private boolean awaitRecovery(Throwable failure) {
         int heldDelays = listener.isHeld() ? MAX_HELD_DELAYS : 0;
-        if (!listener.isSupervised(failure, engine.skippable(failure))) {
+        FailedRecord record = engine.skippable(failure);
+        boolean isSupervised = listener.isSupervised(failure, record);
+        if (!isSupervised) {
             if (!listener.shouldReplace(failure)) {
                 return false;
             }
             log.error("{}: the thread failed; records since its last commit are processed again", name(), failure);
         }
         reportRebalancing();
+        if (isSupervised && record != null && heldDelays == 0 && !listener.isHeld()) {
+            // The record will be skipped, so this failure is not repeated.
+            return true;
+        }
         do {
             LockSupport.parkNanos(this, REPLACE_DELAY_NS);
         } while (heldDelays-- > 0 && listener.isHeld() && !isClosing);
