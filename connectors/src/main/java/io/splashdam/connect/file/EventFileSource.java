@@ -44,6 +44,7 @@ final class EventFileSource implements Source {
     private final MovedFiles moved;
     private final GrowingFiles growing;
     private final WriteEvents writes;
+    private final FilesPlace place;
     private final Deque<DataFile> pending = new ArrayDeque<>();
 
     /** The files whose rest could not be read, as they were listed then. */
@@ -66,6 +67,9 @@ final class EventFileSource implements Source {
 
     private @Nullable Overlap overlap;
 
+    /** The last listing of a mirror that has had no edits. */
+    private @Nullable FileListing mirrored;
+
     /** The earlier records of the file that was compared last. A service needs them again for each appended line. */
     private @Nullable KnownRecords known;
 
@@ -85,6 +89,7 @@ final class EventFileSource implements Source {
         this.moved = new MovedFiles(files, offsets);
         this.growing = new GrowingFiles(files);
         this.writes = new WriteEvents(files.path());
+        this.place = new FilesPlace(files, committed);
         if (!offsets.conflicts().isEmpty()) {
             throw ForeignOffsets.failure(files, offsets.conflicts());
         }
@@ -116,11 +121,18 @@ final class EventFileSource implements Source {
             if (pending.isEmpty() && files.isOnce() && !isStarting) {
                 scan();
             }
-            offsets.store(counted);
+            store(counted);
         }
-        offsets.store(counted);
+        store(counted);
         hasUncommittedOutput |= counted.bytes() > 0;
         return hasBacklog();
+    }
+
+    private void store(SourceOutput output) {
+        if (mirrored != null && offsets.hasChanges()) {
+            place.store(mirrored, output);
+        }
+        offsets.store(output);
     }
 
     @Override
@@ -149,6 +161,7 @@ final class EventFileSource implements Source {
                             && !absent.contains(name)
                             && !doubtful.containsKey(name));
             if (!files.isMirror() || comparison.edits().isEmpty()) {
+                mirrored = files.isMirror() ? listing : null;
                 offsets.update(comparison);
                 select(listing, comparison.edited());
                 offsets.deleteUnusedReadings();
@@ -158,6 +171,7 @@ final class EventFileSource implements Source {
                 }
                 warnOnce(listing.unfinishedJobs().get(0) + ". The source reads no file until the job has ended");
             } else if (files.isOnce() || !mayBeRewritten(listing, comparison)) {
+                FilesPlace.expectNone(place.otherCopy(comparison.differing(), listing));
                 throw ForeignOffsets.failure(files, comparison.edits());
             }
         } catch (RetriableFailure e) {

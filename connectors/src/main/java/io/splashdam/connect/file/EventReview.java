@@ -47,6 +47,9 @@ final class EventReview {
             // A job that only adds files does no harm.
             obstacles.addAll(listing.unfinishedJobs());
         }
+        if (files.isMirror()) {
+            obstacles.addAll(new FilesPlace(files, committed).otherCopy(comparison.differing(), listing));
+        }
         if (files.isMirror() || !offsets.foreign().isEmpty()) {
             // The records of a former table are known by their keys only.
             Kind kind = files.isMirror() ? Kind.MIRROR : Kind.KEYED_FEED;

@@ -173,6 +173,14 @@ final class FileComparison {
         return absent;
     }
 
+    /** Returns the names of all files that {@link #edits} describes. */
+    SortedSet<String> differing() {
+        SortedSet<String> differing = absent();
+        differing.addAll(edited);
+        differing.addAll(replaced);
+        return differing;
+    }
+
     /** Returns the approximate number of bytes that had to be read. */
     long checkedBytes() {
         return checkedBytes;

@@ -11,10 +11,11 @@ import java.util.SortedMap;
  * Holds the files that were selected at one time.
  *
  * @param byName the files in the order in which they are read
+ * @param listedMs when the listing began
  * @param quietMs for how long no file has been added or removed, at least
  * @param unfinishedJobs names the folders of a mirror that Spark or Hadoop is still writing
  */
-record FileListing(SortedMap<String, DataFile> byName, long quietMs, List<String> unfinishedJobs) {
+record FileListing(SortedMap<String, DataFile> byName, long listedMs, long quietMs, List<String> unfinishedJobs) {
     private static final int MAX_NAMED_FILES = 3;
     private static final List<String> UNITS = List.of("kB", "MB", "GB", "TB");
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * table instead of events or the reverse. They cannot be continued. Immutable.
  */
 final class ForeignOffsets {
-    private static final Set<String> IDENTITY = Set.of(WriterId.KEY, EventOffsets.LAST_READING);
+    private static final Set<String> IDENTITY = Set.of(WriterId.KEY, EventOffsets.LAST_READING, FilesPlace.KEY);
 
     private final DataFiles files;
     private final Set<String> keys;

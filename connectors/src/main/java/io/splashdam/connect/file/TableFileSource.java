@@ -48,7 +48,9 @@ final class TableFileSource implements Source {
         if (!offsets.edits().isEmpty()) {
             throw ForeignOffsets.failure(files, offsets.edits());
         }
-        failIfIncomplete(watch.list());
+        FileListing listing = watch.list();
+        failIfIncomplete(listing);
+        FilesPlace.expectNone(offsets.otherCopy(listing));
     }
 
     @Override

@@ -44,6 +44,7 @@ final class TableOffsets {
     private final Map<String, String> committed;
     private final WriterId writer;
     private final ForeignOffsets foreign;
+    private final FilesPlace place;
     private @Nullable String state;
 
     TableOffsets(DataFiles files, Map<String, String> committed) throws IOException {
@@ -53,6 +54,7 @@ final class TableOffsets {
         this.state = committed.get(STATE);
         this.writer = new WriterId(committed);
         this.foreign = new ForeignOffsets(files, committed, key -> committed.containsKey(STATE) && isOwn(key));
+        this.place = new FilesPlace(files, committed);
         for (Map.Entry<String, String> offset : committed.entrySet()) {
             if (offset.getKey().startsWith(FILE)) {
                 positions.put(offset.getKey().substring(FILE.length()), FilePosition.parse(offset.getValue()));
@@ -118,9 +120,15 @@ final class TableOffsets {
         return wasFeed ? List.of(ForeignOffsets.formerFeed(files)) : foreign.edits();
     }
 
+    /** Says so if these files are another copy than the one that was read. */
+    List<String> otherCopy(FileListing listing) throws IOException {
+        return place.hasMoved() ? place.otherCopy(differing(measure(listing)), listing) : List.of();
+    }
+
     InputReview review(FileListing listing) throws IOException {
         List<String> obstacles = new ArrayList<>(foreign.obstacles());
         obstacles.addAll(listing.unfinishedJobs());
+        obstacles.addAll(otherCopy(listing));
         String revision = files.isMirror() ? committed.get(REVISION) : null;
         if (files.isMirror() && listing.files().isEmpty() && (state != null || !foreign.isEmpty())) {
             obstacles.add(new FileSelection(files).describeNothing());
@@ -140,13 +148,20 @@ final class TableOffsets {
 
     /** Describes how the files differ from the latest reading. Returns null if they do not. */
     private @Nullable String revision(SortedMap<String, FilePosition> present) {
+        return FileListing.sentence(differing(present), "has other rows", "have other rows").stream()
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the names of the files that were added, changed or deleted since the latest reading. */
+    private SortedSet<String> differing(SortedMap<String, FilePosition> present) {
         if (hasSameContent(present)) {
-            return null;
+            return new TreeSet<>();
         }
         SortedSet<String> names = new TreeSet<>(positions.keySet());
         names.addAll(present.keySet());
         names.removeIf(name -> contentOf(positions.get(name)).equals(contentOf(present.get(name))));
-        return FileListing.sentence(names, "has other rows", "have other rows").get(0);
+        return names;
     }
 
     private static Content contentOf(@Nullable FilePosition position) {
@@ -182,7 +197,7 @@ final class TableOffsets {
     }
 
     /** Called before the first changed row of these files is written. */
-    void onChanging(SortedMap<String, FilePosition> present, SourceOutput output) {
+    void onChanging(FileListing listing, SortedMap<String, FilePosition> present, SourceOutput output) {
         if (!isFirstReading()) {
             String revision = revision(present);
             if (revision != null) {
@@ -191,6 +206,7 @@ final class TableOffsets {
             setState(CHANGING, output);
         }
         update(present, output);
+        place.store(listing, output);
     }
 
     /** Called when the topic has all rows. */

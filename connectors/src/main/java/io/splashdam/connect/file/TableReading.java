@@ -124,7 +124,7 @@ final class TableReading implements AutoCloseable {
         } else if (hasUnfinishedFile && kind != Kind.APPENDED) {
             phase = Phase.UNFINISHED;
         } else {
-            offsets.onChanging(present, output);
+            offsets.onChanging(listing, present, output);
             phase = Phase.DELETING;
         }
     }

@@ -7,9 +7,10 @@ import java.util.stream.Stream;
 
 /** Names this process in reports. */
 public final class ThisProcess {
+    public static final String HOST = hostName();
+
     /** A text such as {@code shop-1, pid 4711}. */
-    public static final String NAME =
-            hostName() + ", pid " + ProcessHandle.current().pid();
+    public static final String NAME = HOST + ", pid " + ProcessHandle.current().pid();
 
     private ThisProcess() {}
 
