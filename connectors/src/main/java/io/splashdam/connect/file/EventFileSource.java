@@ -139,9 +139,6 @@ final class EventFileSource implements Source {
                 .filter(Objects::nonNull)
                 .toList());
         growing.retain(listing);
-        if (files.isOnce()) {
-            listing.expectNoUnfinishedJob();
-        }
         try {
             FileComparison comparison = offsets.compare(listing, growing);
             watch.onChecked(comparison.checkedBytes());
@@ -156,6 +153,9 @@ final class EventFileSource implements Source {
                 select(listing, comparison.edited());
                 offsets.deleteUnusedReadings();
             } else if (!listing.unfinishedJobs().isEmpty()) {
+                if (files.isOnce()) {
+                    listing.expectNoUnfinishedJob();
+                }
                 warnOnce(listing.unfinishedJobs().get(0) + ". The source reads no file until the job has ended");
             } else if (files.isOnce() || !mayBeRewritten(listing, comparison)) {
                 throw ForeignOffsets.failure(files, comparison.edits());
