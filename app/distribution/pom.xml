@@ -87,6 +87,7 @@
                 <includedLicense>BSD-2-Clause</includedLicense>
                 <includedLicense>BSD-3-Clause</includedLicense>
                 <includedLicense>MIT</includedLicense>
+                <includedLicense>MIT-0</includedLicense>
                 <includedLicense>CC0-1.0</includedLicense>
                 <includedLicense>Go License</includedLicense>
               </includedLicenses>
