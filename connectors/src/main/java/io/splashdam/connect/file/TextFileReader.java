@@ -176,7 +176,7 @@ final class TextFileReader implements DataFileReader {
             if (JsonElements.lacksEndOfArray(tail)) {
                 output.reject(
                         file.name(),
-                        file.path().toString(),
+                        file.location().toString(),
                         tail,
                         "ends within its array; replace it with a complete copy");
             }
