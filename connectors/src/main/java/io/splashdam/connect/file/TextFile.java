@@ -56,7 +56,7 @@ final class TextFile implements AutoCloseable {
     static TextFile open(Location location) throws IOException {
         SeekableByteChannel channel = access(location, location::open);
         try {
-            return new TextFile(location, channel, access(location, () -> Compression.of(channel)));
+            return access(location, () -> new TextFile(location, channel, Compression.of(channel)));
         } catch (IOException e) {
             channel.close();
             throw e;
