@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
@@ -249,11 +250,11 @@ record S3Location(String bucket, String key, @Nullable FileStamp version, boolea
     public void copyTo(Location target) throws IOException {
         FileStamp stamp = existingStamp();
         if (target instanceof S3Location to && stamp.size() <= MAX_COPIED_BYTES) {
-            Server.call(
-                    this,
-                    s3 -> s3.copyObject(request -> request.sourceBucket(bucket)
+            callIfPresent(
+                    stamp,
+                    (s3, tag) -> s3.copyObject(request -> request.sourceBucket(bucket)
                             .sourceKey(key)
-                            .copySourceIfMatch(quoted(stamp.version()))
+                            .copySourceIfMatch(tag)
                             .destinationBucket(to.bucket)
                             .destinationKey(to.key)));
         } else {
@@ -271,15 +272,35 @@ record S3Location(String bucket, String key, @Nullable FileStamp version, boolea
     @Override
     public void delete() throws IOException {
         try {
-            if (!isListedFolder) {
-                Server.call(
-                        this,
-                        s3 -> s3.deleteObject(request -> request.bucket(bucket)
-                                .key(key)
-                                .ifMatch(version == null ? null : quoted(version.version()))));
+            if (version != null) {
+                callIfPresent(version, this::delete);
+            } else if (!isListedFolder) {
+                Server.call(this, s3 -> delete(s3, null));
             }
         } catch (Server.Gone e) {
             // Another version stays.
+        }
+    }
+
+    private Object delete(S3Client s3, @Nullable String tag) {
+        return s3.deleteObject(request -> request.bucket(bucket).key(key).ifMatch(tag));
+    }
+
+    private interface ConditionalRequest {
+        /** @param tag the expected ETag, or null for any */
+        Object send(S3Client s3, @Nullable String tag);
+    }
+
+    /** Sends a request on the condition that the object has a version. */
+    private void callIfPresent(FileStamp expected, ConditionalRequest request) throws IOException {
+        try {
+            Server.call(this, s3 -> request.send(s3, quoted(expected.version())));
+        } catch (Server.Gone e) {
+            // SeaweedFS 4.18 refuses the right ETag of an object that was uploaded in parts.
+            if (!expected.isSameVersion(new S3Location(bucket, key).stamp())) {
+                throw e;
+            }
+            Server.call(this, s3 -> request.send(s3, null));
         }
     }
 

@@ -189,6 +189,25 @@ class BucketSinkIT {
     }
 
     @Test
+    @Tag("soak")
+    void aFileThatNeedsSeveralPartsIsPublishedAndReplaced() throws Exception {
+        int records = ObjectUpload.PART_BYTES / 10;
+        FileSink lines = FileSink.into(bucket.toString()).as(Format.JSON);
+        try (Sink sink = lines.open(context("old"))) {
+            write(sink, "old", 0, records);
+        }
+        assertThat(S3Server.lines(bucket, RESULTS).size()).isEqualTo(records);
+
+        replace(2, bucket);
+
+        assertThat(S3Server.lines(bucket, RESULTS)).isEqualTo(lines("new", 2));
+        assertThat(S3Server.objects(bucket, ".*\\.(new|old)").keySet())
+                .singleElement()
+                .asString()
+                .startsWith(".replaced-p-out/");
+    }
+
+    @Test
     void recordsAreUnsavedUntilTheirFileIsPublished() throws Exception {
         try (var sink = (BufferingSink) sink(bucket).open(context("old"))) {
             server.relay().takeRequests();

@@ -14,8 +14,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("scaled")
 class S3LocationIT {
     private final S3Server server = S3Server.shared();
     private final BucketLocation bucket = server.newBucket();
@@ -30,9 +32,12 @@ class S3LocationIT {
             assertThat(object.isFile()).isFalse();
             upload.publish();
         }
-        object.moveTo(bucket.resolve("moved"));
+        Location listed = bucket.list().get(0);
+        assertThat(listed.stamp()).isEqualTo(object.stamp());
+        listed.moveTo(bucket.resolve("copied"));
+        bucket.list().get(0).moveTo(bucket.resolve("moved"));
 
-        try (InputStream in = bucket.resolve("moved").newInputStream()) {
+        try (InputStream in = bucket.list().get(0).newInputStream()) {
             assertThat(Arrays.equals(in.readAllBytes(), content)).isTrue();
         }
         assertThat(S3Server.objects(bucket, ".*")).containsOnlyKeys("moved");

@@ -232,7 +232,11 @@ final class BucketSinkLock implements FileSinkLock {
                     staged.moveTo(directory.resolve(path.substring(0, path.length() - SinkFiles.NEW.length())));
                 }
             } catch (NoSuchFileException e) {
-                // The former writer or the next one has moved the file.
+                // The former writer or the next one may have moved the file. Otherwise it has the only copy of its
+                // records.
+                if (folder.resolve(path).isFile()) {
+                    throw e;
+                }
             }
         }
     }
