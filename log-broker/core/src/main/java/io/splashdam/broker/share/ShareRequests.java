@@ -86,11 +86,16 @@ final class ShareRequests {
             ShareSession session, ShareRequest request, long arrivalMs) {
         ShareRequest.Fetch fetch = request.fetch();
         if (fetch == null || session.isClosed() || !fetch.mayAcquire()) {
+            if (request.sessionEpoch() == ShareRequest.OPEN) {
+                // As in Kafka, only the first response lists the partitions with which a session is opened.
+                var unused = session.report(List.of());
+            }
             return CompletableFuture.completedFuture(List.of());
         }
         var waiting = new WaitingFetch(context, request.memberId(), request.client(), fetch);
         session.replaceFetch(waiting);
-        return waiting.start(session.partitionsInTurn(), arrivalMs + fetch.maxWaitMs());
+        return waiting.start(session.partitionsInTurn(), arrivalMs + fetch.maxWaitMs())
+                .thenApply(session::report);
     }
 
     void onClose(Object connection) {

@@ -26,6 +26,10 @@ public record ShareResponse(
      * @param records verified batches that contain the acquired records, and perhaps others
      */
     public record Delivery(SharePartitionKey key, ErrorCode error, List<AcquiredRecords> acquired, LogSlice records) {
+        static Delivery empty(SharePartitionKey key) {
+            return failed(key, ErrorCode.NONE);
+        }
+
         static Delivery failed(SharePartitionKey key, ErrorCode error) {
             return new Delivery(key, error, List.of(), LogSlice.empty(0));
         }

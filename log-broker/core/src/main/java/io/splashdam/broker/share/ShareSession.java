@@ -1,9 +1,13 @@
 package io.splashdam.broker.share;
 
 import io.splashdam.broker.coordinator.share.SharePartitionKey;
+import io.splashdam.broker.share.ShareResponse.Delivery;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the partitions from which one member fetches on this broker. Owned by the share thread. */
@@ -11,6 +15,9 @@ final class ShareSession {
     private final Key key;
     private final ShareRequest.Client client;
     private final Map<SharePartitionKey, PartitionQueue> partitions = new LinkedHashMap<>();
+
+    /** The partitions that the next response lists even without records: new ones, and those whose last result was an error. */
+    private final Set<SharePartitionKey> unreported = new LinkedHashSet<>();
 
     private int nextEpoch = 1;
     private @Nullable WaitingFetch fetch;
@@ -46,9 +53,38 @@ final class ShareSession {
         return true;
     }
 
-    /** Returns the partitions, which {@link ShareSessions} adds and removes. */
-    Map<SharePartitionKey, PartitionQueue> partitions() {
-        return partitions;
+    boolean includes(SharePartitionKey partition) {
+        return partitions.containsKey(partition);
+    }
+
+    List<SharePartitionKey> partitions() {
+        return List.copyOf(partitions.keySet());
+    }
+
+    void add(PartitionQueue partition) {
+        partitions.put(partition.key(), partition);
+        unreported.add(partition.key());
+    }
+
+    /** Returns the queue of the partition, or null if the session does not include it. */
+    @Nullable
+    PartitionQueue remove(SharePartitionKey partition) {
+        unreported.remove(partition);
+        return partitions.remove(partition);
+    }
+
+    /** Returns the deliveries of a fetch, and an empty one for each other partition that the response must list. */
+    List<Delivery> report(List<Delivery> deliveries) {
+        List<Delivery> all = new ArrayList<>(deliveries);
+        deliveries.forEach(delivery -> unreported.remove(delivery.key()));
+        unreported.forEach(partition -> all.add(Delivery.empty(partition)));
+        unreported.clear();
+        for (Delivery delivery : deliveries) {
+            if (!delivery.error().isNone()) {
+                unreported.add(delivery.key());
+            }
+        }
+        return all;
     }
 
     /** Returns the partitions, and moves the first one to the end. Each of them is therefore read first in turn. */

@@ -62,9 +62,8 @@ final class ShareSessions {
     }
 
     private boolean hasRoomFor(ShareSession session, ShareRequest.Fetch fetch) {
-        long added = fetch.added().stream()
-                .filter(key -> !session.partitions().containsKey(key))
-                .count();
+        long added =
+                fetch.added().stream().filter(key -> !session.includes(key)).count();
         return memory.budget()
                 .admit(
                         session.client().owner(),
@@ -91,8 +90,8 @@ final class ShareSessions {
         session.replaceFetch(null);
         Owner owner = session.client().owner();
         for (SharePartitionKey key : fetch.added()) {
-            if (!session.partitions().containsKey(key)) {
-                session.partitions().put(key, queues.join(key, owner));
+            if (!session.includes(key)) {
+                session.add(queues.join(key, owner));
                 memory.add(owner, bytesOf(session, 1));
             }
         }
@@ -100,7 +99,7 @@ final class ShareSessions {
     }
 
     private void forget(ShareSession session, SharePartitionKey key) {
-        PartitionQueue queue = session.partitions().remove(key);
+        PartitionQueue queue = session.remove(key);
         if (queue != null) {
             memory.add(session.client().owner(), -bytesOf(session, 1));
             queue.leave();
@@ -123,7 +122,7 @@ final class ShareSessions {
     private void remove(ShareSession session) {
         session.close();
         sessions.remove(session.key());
-        List.copyOf(session.partitions().keySet()).forEach(key -> forget(session, key));
+        session.partitions().forEach(key -> forget(session, key));
         count.add(session.client().owner(), -1);
         memory.add(session.client().owner(), -bytesOf(session, 1));
     }

@@ -148,7 +148,7 @@ class ShareRequestsTest {
         assertThat(fetch).isNotDone();
         thread.advance(WAIT_MS);
 
-        assertThat(fetch.join().deliveries()).isEmpty();
+        expectEmptyPartition(fetch);
         persister.readError = ErrorCode.NONE;
         assertThat(received(worker.fetch(1))).isEqualTo("0 x1");
     }
@@ -366,6 +366,18 @@ class ShareRequestsTest {
     }
 
     @Test
+    void aPartitionWithoutRecordsIsListedOnlyInTheFirstResponseOfASession() {
+        Member worker = new Member();
+        var first = worker.fetch(1);
+        thread.advance(WAIT_MS);
+        var second = worker.fetch(1);
+        thread.advance(WAIT_MS);
+
+        expectEmptyPartition(first);
+        assertThat(second.join().deliveries()).isEmpty();
+    }
+
+    @Test
     void requestsMustHaveTheNextEpochOfAnOpenSession() {
         Member worker = new Member();
         worker.epoch = 1;
@@ -392,6 +404,14 @@ class ShareRequestsTest {
     private void endWrite(ErrorCode error) {
         persister.endWrite(error);
         thread.advance(0);
+    }
+
+    private void expectEmptyPartition(CompletableFuture<ShareResponse> response) {
+        assertThat(response.join().deliveries()).singleElement().satisfies(delivery -> {
+            assertThat(delivery.key()).isEqualTo(key);
+            assertThat(delivery.error()).isEqualTo(ErrorCode.NONE);
+            assertThat(delivery.acquired()).isEmpty();
+        });
     }
 
     private ErrorCode resultOf(CompletableFuture<ShareResponse> response) {

@@ -35,6 +35,9 @@ import org.apache.kafka.common.message.ShareFetchResponseData.ShareFetchableTopi
  * <li>2: the acquire mode {@code record_limit} (KIP-1206), and the renewal of locks (KIP-1222)
  * </ul>
  *
+ * <p>A response lists the partitions with records, acknowledgements or errors. It also lists a partition without them
+ * once after it has been added to the session, and once after an error.
+ *
  * <p>A client above its quota receives its records, and is muted afterwards. Kafka withholds them although they are
  * locked, which costs each of them a delivery.
  *
@@ -107,8 +110,11 @@ final class ShareFetch implements RequestHandler<ShareFetchRequestData> {
     private ShareRequest.Fetch fetchOf(
             ShareFetchRequestData request, List<SharePartitionKey> added, ShareCall call, RequestContext context) {
         List<SharePartitionKey> forgotten = new ArrayList<>();
-        for (ShareFetchRequestData.ForgottenTopic topic : request.forgottenTopicsData()) {
-            topic.partitions().forEach(partition -> forgotten.add(call.keyOf(topic.topicId(), partition)));
+        // A new session has nothing to forget.
+        if (request.shareSessionEpoch() != ShareRequest.OPEN) {
+            for (ShareFetchRequestData.ForgottenTopic topic : request.forgottenTopicsData()) {
+                topic.partitions().forEach(partition -> forgotten.add(call.keyOf(topic.topicId(), partition)));
+            }
         }
         int allowedBytes = Math.min(
                 lookup.config().current().fetch().maxBytes(), context.throttle().maxFetchBytes());

@@ -71,6 +71,13 @@ class DifferentialIT {
                 .isEmpty();
     }
 
+    @Test
+    @Tag("soak")
+    void shareSessionsAreEqualToKafkas() throws Exception {
+        assertThat(unexplained(Script.ofShareSessions(), EnumSet.noneOf(AllowedDifference.class)))
+                .isEmpty();
+    }
+
     /**
      * Returns the differences that are not allowed.
      *

@@ -41,6 +41,13 @@ final class Script {
         return script.steps;
     }
 
+    /** Returns whole sessions of share groups. */
+    static List<Step> ofShareSessions() {
+        Script script = new Script();
+        ShareSessionSteps.add(script);
+        return script.steps;
+    }
+
     /** Returns the requests that take long. */
     static List<Step> ofEpochs() {
         Script script = new Script();
