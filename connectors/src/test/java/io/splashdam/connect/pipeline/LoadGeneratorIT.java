@@ -98,6 +98,36 @@ class LoadGeneratorIT {
     }
 
     @Test
+    void theVerdictNamesTheLookupTopicThatLimitsTheTasks() {
+        PipelineBuilder program = Pipeline.builder("shop")
+                .topic("orders", 8)
+                .source(
+                        "orders",
+                        DataFiles.feed(directory.resolve("inbox/a.csv")).as(CsvLines.of("id")))
+                .source("shops", DataFiles.feed(directory.resolve("shops.csv")).as(CsvLines.of("id")))
+                .topic("shops", 1)
+                .application(
+                        "join",
+                        builder -> builder.withTypes(LoadGeneratorIT.class).stream("orders", Consumed.of(Order.class))
+                                .selectKey((id, order) -> "s1")
+                                .join(builder.table("shops", Consumed.of(Shop.class)), (order, shop) -> order)
+                                .mapValues(LoadGeneratorIT::takeOneMillisecond));
+        var printed = new PrintStream(out, true, UTF_8);
+
+        int code = program.execute(
+                printed,
+                printed,
+                "perf",
+                "--dir=" + directory,
+                "--rate=1500",
+                "--seconds=1",
+                "--sample=orders=" + directory.resolve("inbox/a.csv"));
+
+        assertThat(code).as("%s", out).isZero();
+        assertThat(out.toString(UTF_8)).contains("a partition for each thread: topic shops has 1.");
+    }
+
+    @Test
     void anIncludedSinkCreatesNoRealDatabaseAndTheReportHasAPlot() throws IOException {
         Path report = directory.resolve("load.html");
 

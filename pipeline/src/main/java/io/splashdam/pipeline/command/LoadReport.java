@@ -23,10 +23,6 @@ import java.util.stream.Stream;
 record LoadReport(LoadResult result) {
     private static final int MAX_BUSY_STEPS = 5;
     private static final double SATURATED_SHARE = 0.85;
-    /** Applies if an application is the limit, and CPU time is left. */
-    private static final String REMEDY =
-            "For a higher rate, raise num.stream.threads, and give the input at least as many partitions."
-                    + " If the step waits for another system, use mapAsync, or allow it more calls at a time.";
 
     private static final List<String> METHOD = List.of(
             "A latency lasts from when a record was due until all applications and sinks have committed what follows from it."
@@ -99,12 +95,22 @@ record LoadReport(LoadResult result) {
             sentences.add(
                     "The process has used " + number(result.highest().cpuCores()) + " of " + cores + " CPU cores.");
         } else if (!result.limit().isEmpty() && step != null) {
-            sentences.add(REMEDY);
+            sentences.add(remedy(step));
         }
         sinks().filter(sink -> sink.records() == 0)
                 .forEach(sink -> sentences.add(
                         "No record has reached sink." + sink.name() + "; the totals of the steps say why."));
         return sentences;
+    }
+
+    /** Applies if an application is the limit, and CPU time is left. */
+    private static String remedy(BusyStep step) {
+        String inputs = step.inputPartitions().entrySet().stream()
+                .map(input -> "topic " + input.getKey() + " has " + input.getValue())
+                .collect(Collectors.joining(", and "));
+        return "For a higher rate, raise num.stream.threads. The step needs a partition for each thread"
+                + (inputs.isEmpty() ? "" : ": " + inputs)
+                + ". If the step waits for another system, use mapAsync, or allow it more calls at a time.";
     }
 
     private String rateSentence() {

@@ -5,6 +5,7 @@ import io.splashdam.broker.console.StepReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -14,25 +15,32 @@ import java.util.stream.Stream;
  * @param step the call with its line of code, such as {@code mapValues (Shop.java:24)}
  * @param busyPercent 100 for one thread all the time, or for as many asynchronous calls as the step allows
  * @param frame the application's code that was found most often in a slow step, or an empty text
+ * @param inputPartitions the inputs that determine the number of the step's tasks, with their partitions
  */
-public record BusyStep(String part, String step, double busyPercent, double msPerRecord, String frame) {
+public record BusyStep(
+        String part,
+        String step,
+        double busyPercent,
+        double msPerRecord,
+        String frame,
+        Map<String, Integer> inputPartitions) {
     /** Returns the steps that have taken time between two reports of an application. */
     static List<BusyStep> between(String part, InstanceReport before, InstanceReport after) {
         Map<String, BusyStep> steps = new LinkedHashMap<>();
         for (InstanceReport.Node node : after.topology()) {
-            InstanceReport.Operator earlier = before.operators().get(node.name());
-            InstanceReport.Operator later = after.operators().get(node.name());
-            if (earlier != null && later != null) {
-                BusyStep step =
-                        of(part, label(node, after), earlier, later, Math.max(1, after.timeMs() - before.timeMs()));
+            if (before.operators().containsKey(node.name()) && after.operators().containsKey(node.name())) {
+                BusyStep step = of(part, node, before, after);
                 steps.merge(step.step(), step, BusyStep::plus);
             }
         }
         return steps.values().stream().filter(step -> step.busyPercent() > 0).toList();
     }
 
-    private static BusyStep of(
-            String part, String label, InstanceReport.Operator before, InstanceReport.Operator after, long elapsedMs) {
+    private static BusyStep of(String part, InstanceReport.Node node, InstanceReport earlier, InstanceReport later) {
+        InstanceReport.Operator before =
+                Objects.requireNonNull(earlier.operators().get(node.name()));
+        InstanceReport.Operator after = Objects.requireNonNull(later.operators().get(node.name()));
+        long elapsedMs = Math.max(1, later.timeMs() - earlier.timeMs());
         double callsMs = (after.calls().attemptMs() - before.calls().attemptMs())
                 / (double) Math.max(1, after.calls().limit());
         double busyMs = Math.max(callsMs, (double) (after.busyMs() - before.busyMs()));
@@ -41,7 +49,12 @@ public record BusyStep(String part, String step, double busyPercent, double msPe
                 .map(Map.Entry::getKey)
                 .orElse("");
         return new BusyStep(
-                part, label, 100 * busyMs / elapsedMs, busyMs / Math.max(1, after.records() - before.records()), frame);
+                part,
+                label(node, later),
+                100 * busyMs / elapsedMs,
+                busyMs / Math.max(1, after.records() - before.records()),
+                frame,
+                TaskInputs.of(node.subTopology(), later));
     }
 
     /** The nodes of one call of the DSL have the same label, including those that repartition its input. */
@@ -63,6 +76,7 @@ public record BusyStep(String part, String step, double busyPercent, double msPe
                 step,
                 busyPercent + other.busyPercent,
                 msPerRecord + other.msPerRecord,
-                frame.isEmpty() ? other.frame : frame);
+                frame.isEmpty() ? other.frame : frame,
+                other.busyPercent > busyPercent ? other.inputPartitions : inputPartitions);
     }
 }

@@ -11,7 +11,6 @@ import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,7 +73,10 @@ final class TopicPlan {
     }
 
     private List<TopicDefinition> definitions() {
-        choosePartitions();
+        declared.values().stream()
+                .filter(topic -> topic.partitions() > 0)
+                .forEach(topic -> counts.putIfAbsent(topic.name(), topic.partitions()));
+        counts.putAll(PartitionChoice.of(graph, counts, missing, logClient));
         return missing.stream().map(this::definition).toList();
     }
 
@@ -200,65 +202,6 @@ final class TopicPlan {
     /** The order of a list, such as {@code compact,delete}, has no meaning. */
     private static boolean isSame(String one, String other) {
         return new HashSet<>(List.of(one.split(", *"))).equals(new HashSet<>(List.of(other.split(", *"))));
-    }
-
-    /** Declarations come first, then joins, and then the number of partitions of the writer's input. */
-    private void choosePartitions() {
-        declared.values().stream()
-                .filter(topic -> topic.partitions() > 0)
-                .forEach(topic -> counts.putIfAbsent(topic.name(), topic.partitions()));
-        while (followJoin() || followInput()) {
-            // Each step determines one more topic.
-        }
-    }
-
-    private boolean followJoin() {
-        for (PipelineApplication application : graph.applications()) {
-            for (List<String> join : application.outline().copartitionedTopics()) {
-                if (setFirstOpen(join, Math.max(application.outline().demandedPartitions(join), widest(join)))) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    private boolean followInput() {
-        for (PipelineApplication application : graph.applications()) {
-            int count = widest(application.inputs());
-            List<String> inner = application.writtenTopics().stream()
-                    .filter(this::isReadByOneThread)
-                    .toList();
-            if (setFirstOpen(inner, Math.min(1, count)) || setFirstOpen(application.writtenTopics(), count)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns true for a topic between applications whose readers would only lose time with several partitions (ADR 227). */
-    private boolean isReadByOneThread(String topic) {
-        List<PipelineApplication> readers = graph.applications().stream()
-                .filter(application -> application.inputs().contains(topic))
-                .toList();
-        return !readers.isEmpty()
-                && readers.stream().allMatch(reader -> reader.outline().followedThreads(logClient) == 1);
-    }
-
-    private int widest(Collection<String> topics) {
-        return topics.stream()
-                .mapToInt(topic -> counts.getOrDefault(topic, -1))
-                .max()
-                .orElse(-1);
-    }
-
-    private boolean setFirstOpen(Collection<String> topics, int count) {
-        for (String topic : topics) {
-            if (count > 0 && missing.contains(topic) && counts.putIfAbsent(topic, count) == null) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private TopicDefinition definition(String topic) {

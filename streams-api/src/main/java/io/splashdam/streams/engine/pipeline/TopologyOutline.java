@@ -29,12 +29,14 @@ import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -153,6 +155,37 @@ public final class TopologyOutline {
                 .mapToInt(Repartition::partitions)
                 .max()
                 .orElse(-1);
+    }
+
+    /**
+     * Returns the most partitions that a repartition topic among some topics would get from the topics before it, or less than 1.
+     *
+     * @param partitionCount returns the partitions of an input, or -1 if they are unknown
+     */
+    public int repartitionedPartitions(Collection<String> topics, ToIntFunction<String> partitionCount) {
+        Set<String> seen = new HashSet<>();
+        int widest = topics.stream()
+                .filter(topology::isRepartition)
+                .mapToInt(topic -> partitionsOf(topic, partitionCount, seen))
+                .reduce(-1, Math::max);
+        return Math.min(widest, TaskLimit.MAX_TASKS);
+    }
+
+    /** @param seen ends the cycle of a foreign-key join */
+    private int partitionsOf(String topic, ToIntFunction<String> partitionCount, Set<String> seen) {
+        if (!topology.isRepartition(topic)) {
+            return partitionCount.applyAsInt(topic);
+        }
+        int demanded = demandedPartitions(List.of(topic));
+        if (demanded > 0 || !seen.add(topic)) {
+            return demanded;
+        }
+        return topology.subTopologies().stream()
+                .filter(part -> part.sinks().stream().anyMatch(sink -> topic.equals(sink.topic())))
+                .flatMap(part -> part.sources().stream())
+                .flatMap(source -> source.topics().stream())
+                .mapToInt(before -> partitionsOf(before, partitionCount, seen))
+                .reduce(-1, Math::max);
     }
 
     // ---------------------------------------------------------------- operators and state

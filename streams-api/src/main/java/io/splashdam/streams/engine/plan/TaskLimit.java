@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * (ADR 143). With one thread, the limit for state can be one task (ADR 227). Numbers that the program, a joined input or an earlier run has determined stay as they are.
  */
 public final class TaskLimit {
-    static final int MAX_TASKS = 32;
+    public static final int MAX_TASKS = 32;
 
     /** Up to this number, a stage takes the tasks of an input instead, which saves an exchange for that input. */
     static final int MAX_TASKS_OF_INPUT = 128;
