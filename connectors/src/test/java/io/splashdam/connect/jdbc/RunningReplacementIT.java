@@ -55,6 +55,11 @@ class RunningReplacementIT {
         }
 
         @Override
+        public Map<TopicPartition, Long> firstOffsets(List<TopicPartition> partitions, Map<String, String> topicIds) {
+            return Map.of();
+        }
+
+        @Override
         public boolean isReleased() {
             return true;
         }

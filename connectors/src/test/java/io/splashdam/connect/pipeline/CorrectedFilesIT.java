@@ -274,6 +274,11 @@ class CorrectedFilesIT extends SavedStateFixture {
         }
 
         @Override
+        public Map<TopicPartition, Long> firstOffsets(List<TopicPartition> partitions, Map<String, String> topicIds) {
+            return Map.of();
+        }
+
+        @Override
         public boolean isReleased() {
             return isReleased;
         }

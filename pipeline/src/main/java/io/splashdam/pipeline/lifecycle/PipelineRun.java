@@ -27,6 +27,7 @@ import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -75,6 +76,9 @@ public final class PipelineRun implements AutoCloseable {
     private boolean closesWindows;
 
     private boolean isSecondRun;
+
+    /** The retention of the topics whose records the pipeline deletes itself. */
+    private Map<String, Long> retentionsMs = Map.of();
 
     /**
      * Creates a run that has not started. It closes the connection.
@@ -137,6 +141,7 @@ public final class PipelineRun implements AutoCloseable {
     public void serve() throws InterruptedException {
         begin(true);
         stepUntil(SERVING);
+        instance.expiry().applyRepeatedly(retentionsMs, checks.start()::hasReplacedTargets);
         startService();
     }
 
@@ -157,6 +162,7 @@ public final class PipelineRun implements AutoCloseable {
         isService = false;
         isSecondRun = false;
         stepUntil(FINISHED);
+        instance.expiry().apply(retentionsMs);
         PipelineSummary summary = summary();
         checks.expectNoLosses(summary);
         return summary;
@@ -223,6 +229,8 @@ public final class PipelineRun implements AutoCloseable {
         instance.open(isService);
         checks.start().record();
         instance.awaitOpen();
+        checks.start().recordFirstOffsets();
+        retentionsMs = new StartChecks(instance).ownRetentionsMs();
         onOpen.accept(instance.addresses());
         if (isService && checks.isRecalculating()) {
             // Clients cannot wait for the end of a replay.

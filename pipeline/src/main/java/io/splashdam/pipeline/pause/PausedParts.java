@@ -101,7 +101,12 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     }
 
     private String deadLetterTopic(@Nullable String own) {
-        return Objects.requireNonNullElse(own, pipelineId + "-dead-letters");
+        return Objects.requireNonNullElse(own, defaultDeadLetterTopic(pipelineId));
+    }
+
+    /** Returns the topic for the skipped records of parts without a dead letter topic of their own. */
+    public static String defaultDeadLetterTopic(String pipelineId) {
+        return pipelineId + "-dead-letters";
     }
 
     /** Lets later failures of a service pause their parts. Until then, only the failure of a record in an application does so. */

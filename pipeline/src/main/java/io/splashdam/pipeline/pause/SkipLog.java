@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.pause;
 
 import io.splashdam.pipeline.PipelinePlan.Skip;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.task.TopicScan;
@@ -51,7 +52,9 @@ record SkipLog(LogClient logClient, PipelineRecords records) {
     }
 
     private void createTopic(SupervisedPart part) {
-        logClient.createTopicIfAbsent(part.deadLetterTopic(), 1, LogClient.forEventTimes(Map.of()));
+        Map<String, String> settings =
+                BrokerRetention.of(logClient, records.pipelineId()).forNewTopic(LogClient.forEventTimes(Map.of()));
+        logClient.createTopicIfAbsent(part.deadLetterTopic(), 1, settings);
     }
 
     /**

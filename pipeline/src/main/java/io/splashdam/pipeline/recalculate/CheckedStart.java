@@ -6,10 +6,13 @@ import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.runtime.PipelineInstance;
-import java.util.ArrayList;
+import io.splashdam.streams.engine.log.LogClient;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +38,10 @@ public final class CheckedStart {
 
     private final boolean forgetsServiceOptions;
 
-    private final List<TargetReplacement> replacements = new ArrayList<>();
+    private final List<Part> parts;
+
+    /** By the keys of the sinks. It does not change after the constructor, so any thread may read it. */
+    private final Map<String, TargetReplacement> replacements = new HashMap<>();
 
     private @Nullable UnmatchedEvents unmatched;
 
@@ -54,6 +60,7 @@ public final class CheckedStart {
         this.instance = instance;
         this.records = instance.records();
         this.changes = review.addChangedEntries(records.read());
+        this.parts = review.graph.parts();
         this.warnings = warnings;
         this.mirroredTables = review.mirroredTables();
         this.forgetsServiceOptions = forgetsServiceOptions;
@@ -65,7 +72,7 @@ public final class CheckedStart {
 
     private void replaceTarget(Part sink, Review review) {
         var replacement = new TargetReplacement(records, sink.key(), review.replacementOf(sink));
-        replacements.add(replacement);
+        replacements.put(sink.key(), replacement);
         instance.connectors().hold().replace(sink.id(), replacement);
     }
 
@@ -90,6 +97,32 @@ public final class CheckedStart {
         }
     }
 
+    /** Called when all parts are open, and before any record flows. Records a loss if the unread first records of an application are gone. */
+    public void recordFirstOffsets() {
+        LogClient logClient = instance.logClient();
+        Snapshot stored = records.read();
+        for (Part part : parts) {
+            FirstOffsets earlier = stored.get(FirstOffsets.TYPE, part.key()).orElse(FirstOffsets.NONE);
+            FirstOffsets next = FirstOffsets.NONE;
+            if (part.isApplication()) {
+                next = FirstOffsets.of(
+                        part, logClient.latestCommittedOffsets(part.id()).keySet(), logClient);
+                if (!next.equals(next.keeping(earlier))) {
+                    losses.recordDeleted(part);
+                }
+            } else if (replacements.containsKey(part.key())) {
+                // The sink compares them itself, because it begins to read much later.
+                next = FirstOffsets.of(part, Set.of(), logClient).keeping(earlier);
+            }
+            if (next.offsets().isEmpty()) {
+                stored.delete(FirstOffsets.TYPE, part.key());
+            } else {
+                stored.put(FirstOffsets.TYPE, part.key(), next);
+            }
+        }
+        stored.write();
+    }
+
     /** Returns true if a recalculation has left input whose results must not be sent again. */
     public boolean hasReplay() {
         return replay.isPresent();
@@ -99,9 +132,14 @@ public final class CheckedStart {
         return !replacements.isEmpty();
     }
 
+    /** Returns true if no sink has yet to replace its target. Called by any thread. */
+    public boolean hasReplacedTargets() {
+        return replacements.values().stream().allMatch(TargetReplacement::isDone);
+    }
+
     /** Lets the sinks replace their targets as soon as they have read their topics. */
     public void releaseTargets() {
-        replacements.forEach(TargetReplacement::release);
+        replacements.values().forEach(TargetReplacement::release);
     }
 
     /** Records the losses and the unmatched events of a run that has reached the end of its input. */

@@ -55,6 +55,7 @@ final class LossRecorder {
                 app.onFirstDrop(first -> onFirstDrop(part, first));
             }
         }
+        instance.connectors().failures().setMissedListener(this::onMissed);
     }
 
     Map<Part, ManagedApplication> applications() {
@@ -66,11 +67,20 @@ final class LossRecorder {
         switch (first.cause()) {
             case LATE, LATE_PARTITION_BEHIND, LATE_FOR_SOME_WINDOWS, LATE_FOR_RESULT, LATE_FOR_TABLE, SAVED_LATE ->
                 record(part, new Reason(causeOfLate(part), LATE));
-            case DELETED -> record(part, new Reason(Cause.DROPPED, DELETED, part + ": " + DELETED));
+            case DELETED -> recordDeleted(part);
             default -> {
                 // A fresh run drops the same records.
             }
         }
+    }
+
+    /** The same holds for the commit of a connector. */
+    private void onMissed(String name) {
+        connectors.stream().filter(part -> part.id().equals(name)).forEach(this::recordDeleted);
+    }
+
+    void recordDeleted(Part part) {
+        record(part, new Reason(Cause.DROPPED, DELETED, part + ": " + DELETED));
     }
 
     private Cause causeOfLate(Part part) {
@@ -94,7 +104,7 @@ final class LossRecorder {
 
     private void recordLosses(Part connector, ConnectorStatus status) {
         if (status.missed() > 0) {
-            record(connector, new Reason(Cause.DROPPED, DELETED, connector + ": " + DELETED));
+            recordDeleted(connector);
         }
         String conflict = status.rowConflict();
         if (conflict != null) {

@@ -120,6 +120,7 @@ final class Recalculator {
         }
         for (Part part : plan.parts()) {
             changes.put(Provenance.TYPE, part.key(), afterwards(plan, part).with(UNFINISHED));
+            changes.delete(FirstOffsets.TYPE, part.key());
             if (part.isSink() && plan.restarts().replacesTarget(part)) {
                 changes.put(
                         TargetReplacement.TYPE, part.key(), new TargetReplacement.Due(plan.review.fingerprint(part)));

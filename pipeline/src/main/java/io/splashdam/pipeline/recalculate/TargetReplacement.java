@@ -1,9 +1,13 @@
 package io.splashdam.pipeline.recalculate;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.task.PendingReplacement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Implements {@link PendingReplacement} with the entry that a recalculation has left for a sink. Thread-safe. */
 final class TargetReplacement implements PendingReplacement {
@@ -32,6 +36,17 @@ final class TargetReplacement implements PendingReplacement {
     @Override
     public Replacement.Request request() {
         return request;
+    }
+
+    @Override
+    public Map<TopicPartition, Long> firstOffsets(List<TopicPartition> partitions, Map<String, String> topicIds) {
+        FirstOffsets stored = records.get(FirstOffsets.TYPE, key).orElse(FirstOffsets.NONE);
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            stored.get(topicIds.getOrDefault(partition.topic(), ""), partition)
+                    .ifPresent(offset -> offsets.put(partition, offset));
+        }
+        return offsets;
     }
 
     @Override

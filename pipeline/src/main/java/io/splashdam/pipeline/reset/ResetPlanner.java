@@ -8,6 +8,7 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PipelineApplication;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.pipeline.runtime.TopicRetention;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.ArrayList;
@@ -106,7 +107,9 @@ final class ResetPlanner {
         Journal.Topic wanted = before != null ? before : cluster.describe(topic);
         PipelineDefinition definition = request.definition();
         if (definition != null) {
-            Map<String, String> settings = new TopicRetention(definition.graph()).renewed(topic, wanted.config());
+            BrokerRetention brokers = BrokerRetention.of(cluster.logClient(), definition.id());
+            Map<String, String> settings =
+                    new TopicRetention(definition.graph()).renewed(topic, wanted.config(), brokers);
             wanted = new Journal.Topic(wanted.partitions(), wanted.replicationFactor(), settings);
         }
         for (TopicDefinition declared : request.graph().topics()) {

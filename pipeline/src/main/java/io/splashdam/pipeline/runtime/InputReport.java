@@ -11,6 +11,7 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.ResetReport.Step;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
 import java.time.Duration;
@@ -60,6 +61,12 @@ record InputReport(PartGraph parts, KeptInput kept, LogClient logClient) {
         }
         Map<String, String> settings = new HashMap<>(logClient.topicSettings(topic));
         settings.putAll(kept.changes(topic));
+        if (BrokerRetention.isLeftToPipeline(settings)) {
+            // Another pipeline deletes the records of an input that this one has not created.
+            settings.put(
+                    RETENTION_MS,
+                    String.valueOf(created == null ? kept.brokers().defaultMs() : kept.limitMs(topic)));
+        }
         return new Input(topic, size, bytesPerDay, keptMs(settings));
     }
 

@@ -2,9 +2,12 @@ package io.splashdam.pipeline.runtime;
 
 import static io.splashdam.pipeline.definition.PipelineSettings.KEEP_INPUT;
 import static io.splashdam.pipeline.runtime.TopicRetention.CLEANUP;
+import static io.splashdam.pipeline.runtime.TopicRetention.RETENTION_MS;
+import static io.splashdam.pipeline.runtime.TopicRetention.UNLIMITED;
 
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -33,6 +36,7 @@ final class KeptInput {
     private final @Nullable Duration limit;
     private final LogClient logClient;
     private final PipelineRecords records;
+    private final BrokerRetention brokers;
     private Map<String, Created> created;
 
     /**
@@ -52,11 +56,21 @@ final class KeptInput {
         this.limit = limit;
         this.logClient = logClient;
         this.records = new PipelineRecords(logClient, parts.id());
+        this.brokers = BrokerRetention.of(logClient, parts.id());
         this.created = records.get(TYPE, RecordType.SINGLE).map(Stored::topics).orElse(Map.of());
     }
 
     Set<String> topics() {
         return retention.inputs();
+    }
+
+    BrokerRetention brokers() {
+        return brokers;
+    }
+
+    /** Returns the limit that applies to a topic, or -1 if there is none, or the pipeline has not created the topic. */
+    long limitMs(String topic) {
+        return limit == null || created(topic) == null ? -1 : limit.toMillis();
     }
 
     /** Returns null if the pipeline has not created the topic. */
@@ -126,6 +140,10 @@ final class KeptInput {
             changes.put(CLEANUP, "delete");
         }
         changes.putAll(retention.ofInput(topic, limit));
+        if (brokers.isByTimestamp()
+                && !changes.getOrDefault(RETENTION_MS, UNLIMITED).equals(UNLIMITED)) {
+            changes.put(RETENTION_MS, BrokerRetention.LEFT_TO_PIPELINE);
+        }
         changes.entrySet().removeAll(before.settings().entrySet());
         if (!changes.isEmpty()) {
             Map<String, String> present = logClient.admin().ownSettings(topic);

@@ -8,6 +8,7 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.expiry.TopicExpiry;
 import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.plugin.PluginWorker;
 import io.splashdam.pipeline.provenance.TargetOwner;
@@ -77,6 +78,8 @@ public final class PipelineInstance implements AutoCloseable {
 
     private final PausedParts paused;
 
+    private final TopicExpiry expiry;
+
     private final Plugins plugins = new Plugins(this);
 
     private final HttpServers servers = new HttpServers();
@@ -117,6 +120,7 @@ public final class PipelineInstance implements AutoCloseable {
         this.connectors = new ConnectRunner(parts.id(), limitedLog(), registry);
         this.paused =
                 new PausedParts(parts.id(), logClient, definition.settings().skip(), InstantSource.system());
+        this.expiry = new TopicExpiry(parts, logClient, InstantSource.system());
         connectors.onChange(signals::onChange);
         apps.forEach(app -> app.describeInput(this::isInputComplete, paused::isService));
     }
@@ -176,6 +180,10 @@ public final class PipelineInstance implements AutoCloseable {
 
     Plugins plugins() {
         return plugins;
+    }
+
+    public TopicExpiry expiry() {
+        return expiry;
     }
 
     public PausedParts paused() {
@@ -459,6 +467,7 @@ public final class PipelineInstance implements AutoCloseable {
 
     private void closeParts() {
         try {
+            expiry.close();
             paused.close();
             long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
             apps.forEach(app -> app.streams().close(Duration.ZERO));

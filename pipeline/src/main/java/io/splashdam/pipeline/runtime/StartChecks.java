@@ -6,6 +6,8 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.expiry.BrokerRetention;
+import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.log.LogClient;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -112,10 +115,12 @@ public final class StartChecks {
     }
 
     private void create(List<TopicDefinition> missing) {
+        instance.records().create();
         KeptInput kept = keptInput();
         kept.beforeCreating(missing, System.currentTimeMillis());
         for (TopicDefinition topic : missing) {
-            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), LogClient.forEventTimes(topic.settings()));
+            Map<String, String> settings = kept.brokers().forNewTopic(LogClient.forEventTimes(topic.settings()));
+            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), settings);
             // An embedded broker logs it itself.
             if (logClient.host() == null) {
                 log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
@@ -123,6 +128,25 @@ public final class StartChecks {
         }
         kept.apply(System.currentTimeMillis());
         new InputReport(parts, kept, logClient).findings().forEach(finding -> log.warn("{}", finding));
+    }
+
+    /** Returns for how long those topics keep their records whose retention is left to this pipeline (ADR 241). */
+    public Map<String, Long> ownRetentionsMs() {
+        KeptInput kept = keptInput();
+        Set<String> topics = parts.topicsWritten();
+        topics.addAll(kept.topics());
+        topics.add(PausedParts.defaultDeadLetterTopic(parts.id()));
+        topics.retainAll(logClient.topics());
+        Map<String, Long> retentionsMs = new TreeMap<>();
+        for (String topic : topics) {
+            long retentionMs = kept.topics().contains(topic)
+                    ? kept.limitMs(topic)
+                    : kept.brokers().defaultMs();
+            if (retentionMs >= 0 && BrokerRetention.isLeftToPipeline(logClient.topicSettings(topic))) {
+                retentionsMs.put(topic, retentionMs);
+            }
+        }
+        return retentionsMs;
     }
 
     private KeptInput keptInput() {

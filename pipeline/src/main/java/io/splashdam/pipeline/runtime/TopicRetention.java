@@ -4,6 +4,7 @@ import io.splashdam.pipeline.connector.SourceConnector.Trait;
 import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.TopicDefinition;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.streams.engine.pipeline.RecordPaths;
 import java.time.Duration;
 import java.util.HashMap;
@@ -57,7 +58,7 @@ public final class TopicRetention {
     }
 
     /** Returns the settings for a topic that is created again. The pipeline may have begun or ceased to read it as a table. */
-    public Map<String, String> renewed(String topic, Map<String, String> present) {
+    public Map<String, String> renewed(String topic, Map<String, String> present, BrokerRetention brokers) {
         Map<String, String> settings = new TreeMap<>(present);
         if (inputs().contains(topic)) {
             // The next start adjusts it, like any other input.
@@ -66,8 +67,9 @@ public final class TopicRetention {
         if ("compact".equals(present.get(CLEANUP)) && DERIVED_LAG_MS.equals(present.get(LAG_MS))) {
             settings.keySet().removeAll(Set.of(CLEANUP, LAG_MS));
         }
+        settings.remove(RETENTION_MS, BrokerRetention.LEFT_TO_PIPELINE);
         ofDerived(topic, settings).forEach(settings::putIfAbsent);
-        return settings;
+        return brokers.forNewTopic(settings);
     }
 
     /** Returns the settings of a new topic besides the declared ones. {@link KeptInput} applies the limit afterwards. */

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,6 +16,16 @@ public final class ConnectorFailures {
     private final Map<String, Throwable> byName = new ConcurrentHashMap<>();
     private volatile boolean areReportedByCaller;
     private volatile ConnectorSupervisor supervisor = ConnectorSupervisor.NONE;
+    private volatile Consumer<String> missedListener = name -> {};
+
+    /** Sets a listener that gets the name of a connector whose unread input has been deleted, before the connector continues. */
+    public void setMissedListener(Consumer<String> listener) {
+        missedListener = listener;
+    }
+
+    void onMissed(String name) {
+        missedListener.accept(name);
+    }
 
     public void setSupervisor(ConnectorSupervisor next) {
         supervisor = next;

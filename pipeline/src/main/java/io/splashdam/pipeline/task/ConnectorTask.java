@@ -149,6 +149,7 @@ public abstract class ConnectorTask implements Runnable {
     /** Implements {@link SourceOutput#missed}, also for sinks. After a retry, a connector finds the same range again. */
     public final void missed(String partition, long fromOffset, long toOffset) {
         if (fromOffset < toOffset && !Objects.equals(missedTo.put(partition, toOffset), toOffset)) {
+            failures.onMissed(name);
             missed.add(toOffset - fromOffset);
             log.warn(
                     "Connector {}: the offsets {} to {} of {} were deleted before they could be copied",

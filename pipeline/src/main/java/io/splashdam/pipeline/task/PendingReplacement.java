@@ -1,6 +1,9 @@
 package io.splashdam.pipeline.task;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.Replacement;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Stands for a sink that has to replace its target when the results of a recalculation are complete. Thread-safe.
@@ -11,6 +14,9 @@ import io.splashdam.pipeline.connector.Replacement;
  */
 public interface PendingReplacement {
     Replacement.Request request();
+
+    /** Returns where the partitions began before the results were written. Partitions that lose no rows are missing. Reads from the log. */
+    Map<TopicPartition, Long> firstOffsets(List<TopicPartition> partitions, Map<String, String> topicIds);
 
     /** Returns true if the results are complete. */
     boolean isReleased();

@@ -282,7 +282,11 @@ public final class SinkTask extends ConnectorTask {
         sink = openedSink;
         SinkReplacement begun = new SinkReplacement(due, openedSink, partitions, logClient);
         replacement = begun;
-        begun.nextOffsets().forEach((partition, start) -> assign(partition, start, source));
+        Map<TopicPartition, Long> firstOffsets = due.firstOffsets(partitions, topicIds);
+        begun.nextOffsets().forEach((partition, start) -> {
+            missedUnlessSkipped(partition, firstOffsets.getOrDefault(partition, start), start);
+            assign(partition, start, source);
+        });
     }
 
     private void continueTarget(SinkProgress checked, RecordSource source, GroupOffsets offsets) throws IOException {

@@ -104,8 +104,8 @@ public final class StartChecks {
             for (String topic : topology.storeNames().isEmpty() ? Set.<String>of() : topology.sourceTopics()) {
                 Map<String, String> settings =
                         topology.isRepartition(topic) ? Map.of() : logClient.topicSettings(topic);
-                if (settings.containsKey("durability")) {
-                    // Only our brokers have this setting, and they keep unread tombstones.
+                if (LogClient.isOfSplashdam(settings)) {
+                    // Our brokers keep unread tombstones.
                     return;
                 } else if (settings.getOrDefault("cleanup.policy", "").contains("compact")) {
                     long keptMs = Long.parseLong(settings.getOrDefault("delete.retention.ms", "86400000"));

@@ -138,6 +138,11 @@ public interface LogClient extends LogConnection {
         return Map.of();
     }
 
+    /** Returns true if the {@link #topicSettings} of a topic come from our brokers. Apache Kafka lacks this setting. */
+    static boolean isOfSplashdam(Map<String, String> topicSettings) {
+        return topicSettings.containsKey("durability");
+    }
+
     /** Returns true if an existing topic is compacted, and its retention never deletes the last record of a key. */
     default boolean keepsRows(String topic) {
         Map<String, String> settings = topicSettings(topic);

@@ -1,0 +1,54 @@
+package io.splashdam.pipeline.recalculate;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.records.RecordType;
+import io.splashdam.streams.engine.log.LogClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Records where the partitions began that a part has to read from their beginning. The part has no offset for them, so nothing else
+ * would show that their first records have been deleted (ADR 241). It is stored as JSON, so the names are part of the format.
+ *
+ * @param offsets by {@code TOPIC_ID/PARTITION}
+ */
+record FirstOffsets(Map<String, Long> offsets) {
+    /** Named by the key of the part. */
+    static final RecordType<FirstOffsets> TYPE = RecordType.of("first-offsets", FirstOffsets.class);
+
+    static final FirstOffsets NONE = new FirstOffsets(Map.of());
+
+    /** Reads the present beginnings of the inputs of a part, except for the given partitions and for topics that keep their rows. */
+    static FirstOffsets of(Part part, Set<TopicPartition> excepted, LogClient logClient) {
+        Map<String, Long> offsets = new TreeMap<>();
+        for (String topic : part.inputsWithOffsets()) {
+            List<TopicPartition> partitions = Chain.partitions(logClient, topic)
+                    .filter(partition -> !excepted.contains(partition))
+                    .toList();
+            if (!partitions.isEmpty() && !logClient.keepsRows(topic)) {
+                String topicId = logClient.topicId(topic);
+                partitions.forEach(each -> offsets.put(key(topicId, each), logClient.beginningOffset(each)));
+            }
+        }
+        return new FirstOffsets(offsets);
+    }
+
+    private static String key(String topicId, TopicPartition partition) {
+        return topicId + "/" + partition.partition();
+    }
+
+    Optional<Long> get(String topicId, TopicPartition partition) {
+        return Optional.ofNullable(offsets.get(key(topicId, partition)));
+    }
+
+    /** Returns a copy in which the partitions that an earlier start has recorded have their earlier offsets. */
+    FirstOffsets keeping(FirstOffsets earlier) {
+        Map<String, Long> kept = new TreeMap<>(offsets);
+        kept.replaceAll((key, offset) -> Math.min(offset, earlier.offsets.getOrDefault(key, offset)));
+        return new FirstOffsets(kept);
+    }
+}
