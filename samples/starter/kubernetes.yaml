@@ -19,7 +19,7 @@ metadata:
   name: quakes
 spec:
   serviceName: quakes
-  # A second pod would have a log of its own. To scale out, run the pipeline on a cluster.
+  # A second pod would have a log of its own. To scale out, use kubernetes-replicas.yaml.
   replicas: 1
   selector:
     matchLabels: {app.kubernetes.io/name: quakes}

@@ -78,10 +78,15 @@ public final class Tutorial {
     /** Applies one of the page's diffs to {@code Sums.java}, and compiles the project. */
     void applyDiff(int index) throws IOException {
         String diff = blocks("diff").get(index);
+        editSums(without('+', diff), without('-', diff));
+    }
+
+    /** Replaces a text in {@code Sums.java}, and compiles the project. */
+    public void editSums(String before, String after) throws IOException {
         Path file = project.resolve("src/main/java/org/example/quakes/Sums.java");
         String source = Files.readString(file);
-        assertThat(source).containsOnlyOnce(without('+', diff));
-        Files.writeString(file, source.replace(without('+', diff), without('-', diff)));
+        assertThat(source).containsOnlyOnce(before);
+        Files.writeString(file, source.replace(before, after));
         compile();
     }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.app.run.Tutorial;
+import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.broker.process.ReadOnlyMounts;
+import io.splashdam.connect.jdbc.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +130,129 @@ class ManifestsIT {
         });
         assertThat(shell("splashdam topics --list --command-config quakes/security/client.properties"))
                 .contains("reports");
+    }
+
+    @Test
+    void replicasOnApacheKafkaTakeAnEditWithAndWithoutARecalculation() throws Exception {
+        var tutorial = new Tutorial(directory.resolve("project"));
+        Path kafkaDirectory = Files.createDirectory(directory.resolve("kafka"));
+        try (Postgres postgres = Postgres.start();
+                var kafka = KafkaProcess.start(
+                        kafkaDirectory, "log.retention.check.interval.ms=500", "log.initial.task.delay.ms=0")) {
+            Files.writeString(home.resolve("client.properties"), "bootstrap.servers=" + kafka.bootstrap());
+            List<Pod> replicas = createReplicas(3, postgres);
+            tutorial.writeReportsUpTo(500);
+            startAll(replicas, buildImage("1"));
+            long first = earthquakes();
+            awaitQuakes(postgres, first);
+
+            tutorial.editSums("quakes + 1", "quakes + 2");
+            Path second = buildImage("2");
+            roll(replicas, second);
+            tutorial.writeReportsUpTo(900);
+            awaitQuakes(postgres, 2 * earthquakes() - first);
+
+            tutorial.editSums("ofHours(24)", "ofHours(12)");
+            Path third = buildImage("3");
+            replicas.get(2).stop();
+            replicas.get(2).start(List.of(), third);
+            replicas.get(2).awaitExit(5);
+            tutorial.writeReportsUpTo(1_300);
+            awaitQuakes(postgres, 2 * earthquakes() - first);
+
+            replicas.get(0).stop();
+            replicas.get(1).stop();
+            replicas.forEach(pod -> pod.setVariable("RECALCULATE", "true"));
+            startAll(replicas, third);
+            awaitQuakes(postgres, 2 * earthquakes());
+
+            replicas.forEach(pod -> pod.setVariable("RECALCULATE", "false"));
+            roll(replicas, third);
+            tutorial.writeReportsUpTo(Tutorial.LINES);
+            awaitQuakes(postgres, 2 * earthquakes());
+        }
+    }
+
+    @Test
+    void aReplicaRecalculatesOnASecuredClusterWithTheAclsOfThePage() throws Exception {
+        prepare("cluster");
+        List.of(startNode(1, "node-1"), startNode(2, "node-2"), startNode(3, "node-3"))
+                .forEach(Pod::awaitProbes);
+        String asAdmin = "export SPLASHDAM_COMMAND_CONFIG=cluster/security/client.properties\n";
+        shell(asAdmin + "splashdam users --add quakes --save client.properties");
+        for (MatchResult command : find("(?m)^    (splashdam acls .*)", Files.readString(PAGE))) {
+            shell(asAdmin + command.group(1));
+        }
+        var tutorial = new Tutorial(directory.resolve("project"));
+        tutorial.writeReportsUpTo(Tutorial.LINES);
+
+        try (Postgres postgres = Postgres.start()) {
+            List<Pod> replicas = createReplicas(1, postgres);
+            startAll(replicas, buildImage("1"));
+            awaitQuakes(postgres, earthquakes());
+
+            tutorial.editSums("quakes + 1", "quakes + 2");
+            replicas.get(0).setVariable("RECALCULATE", "true");
+            roll(replicas, buildImage("2"));
+            awaitQuakes(postgres, 2 * earthquakes());
+        }
+    }
+
+    private List<Pod> createReplicas(int count, Postgres postgres) throws IOException {
+        Files.writeString(
+                home.resolve("database.properties"), "url=" + postgres.url() + "\nuser=splashdam\npassword=unused\n");
+        Path manifest = directory.resolve("project/kubernetes-replicas.yaml");
+        List<Pod> replicas = new ArrayList<>();
+        for (int index = 0; index < count; index++) {
+            var pod = new Pod(manifest, directory.resolve("quakes-" + index), index, "127.31.0.2" + index);
+            pods.add(pod);
+            pod.mount(secrets());
+            replicas.add(pod);
+        }
+        return replicas;
+    }
+
+    /** Returns the working directory of an image with the present classes. All images share the input, which grows. */
+    private Path buildImage(String tag) throws Exception {
+        Path image = Files.createDirectory(directory.resolve("image-" + tag));
+        shell("cd ../project; cp -r target quakes.properties " + image);
+        Files.createSymbolicLink(image.resolve("input"), directory.resolve("project/input"));
+        return image;
+    }
+
+    private static void startAll(List<Pod> replicas, Path image) throws IOException {
+        for (Pod pod : replicas) {
+            pod.start(List.of(), image);
+        }
+        replicas.forEach(Pod::awaitProbes);
+    }
+
+    private static void roll(List<Pod> replicas, Path image) throws Exception {
+        for (Pod pod : replicas) {
+            pod.stop();
+            startAll(List.of(pod), image);
+        }
+    }
+
+    /** Returns the number of earthquakes in the input so far. */
+    private long earthquakes() throws IOException {
+        return Files.readAllLines(directory.resolve("project/input/reports.csv")).stream()
+                .filter(line -> line.split(",", -1)[4].equals("earthquake"))
+                .count();
+    }
+
+    /** Waits for a sum of all periods. The totals have no formula, so they count each earthquake once. */
+    private void awaitQuakes(Postgres postgres, long inPeriods) throws IOException {
+        String expected = inPeriods + " " + earthquakes();
+        String query = "SELECT (SELECT sum(quakes) FROM periods) || ' ' || (SELECT sum(quakes) FROM totals)";
+        Eventually.holds("the sums are " + expected, () -> {
+            try (var connection = postgres.connect();
+                    var sums = connection.createStatement().executeQuery(query)) {
+                assertThat(sums.next() ? sums.getString(1) : null).isEqualTo(expected);
+            } catch (SQLException tableIsMissing) {
+                throw new AssertionError(tableIsMissing);
+            }
+        });
     }
 
     /** Runs the page's commands that create the files of a directory. */

@@ -54,6 +54,11 @@ final class Pod implements AutoCloseable {
         }
     }
 
+    /** Does what {@code kubectl set env} does, from the next start on. */
+    void setVariable(String name, String value) {
+        assertThat(environment.put(name, value)).as(name).isNotNull();
+    }
+
     /** Returns where a path of the container is. */
     Path path(String inContainer) {
         return root.resolve(inContainer.substring(1));
@@ -92,7 +97,8 @@ final class Pod implements AutoCloseable {
         environment.forEach((name, value) -> builder.environment().put(name, relocate(value)));
         builder.environment().put("PATH", writeLauncher(root).getParent() + ":" + System.getenv("PATH"));
         process = builder.redirectErrorStream(true)
-                .redirectOutput(root.resolve("log").toFile())
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(root.resolve("log").toFile()))
                 .start();
     }
 
@@ -154,9 +160,13 @@ final class Pod implements AutoCloseable {
     }
 
     void awaitSuccess() throws InterruptedException, IOException {
+        awaitExit(0);
+    }
+
+    void awaitExit(int code) throws InterruptedException, IOException {
         assertThat(process.waitFor(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
-        assertThat(process.exitValue()).as(log()).isZero();
+        assertThat(process.exitValue()).as(log()).isEqualTo(code);
     }
 
     /** Sends SIGTERM, and waits for the end of the process. */
