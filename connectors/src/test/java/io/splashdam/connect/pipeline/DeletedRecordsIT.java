@@ -2,6 +2,7 @@ package io.splashdam.connect.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.cluster.TopicPartition;
@@ -9,6 +10,7 @@ import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.reset.SavedStateFixture;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -56,6 +58,26 @@ class DeletedRecordsIT extends SavedStateFixture {
         try (Pipeline pipeline = copying().build(Embedded.on(broker))) {
             pipeline.accept();
             pipeline.run();
+        }
+    }
+
+    @Test
+    void aFirstRunNoticesThatAllItsEventsWereDeletedWhileItLoadedRows() {
+        SourceConnector rows = context -> (output, maxBytes) -> {
+            write("1", 1);
+            deleteAll("in");
+            return false;
+        };
+        PipelineBuilder joining = pipeline(builder -> in(builder)
+                        .leftJoin(builder.<String, String>table("rows"), (event, row) -> event)
+                        .to("out"))
+                .source("rows", rows);
+
+        Throwable failure = catchThrowable(() -> runToEnd(joining));
+
+        // The application may have fetched the events before their deletion.
+        if (values("out").size() < KEYS) {
+            assertThat(failure).hasMessageContaining("deleted before they were read");
         }
     }
 

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -97,7 +96,10 @@ public final class CheckedStart {
         }
     }
 
-    /** Called when all parts are open, and before any record flows. Records a loss if the unread first records of an application are gone. */
+    /**
+     * Records where the unread partitions begin, and a loss if the first records of an application have been deleted since the last
+     * call. Called when all parts are open, before any record flows.
+     */
     public void recordFirstOffsets() {
         LogClient logClient = instance.logClient();
         Snapshot stored = records.read();
@@ -105,14 +107,13 @@ public final class CheckedStart {
             FirstOffsets earlier = stored.get(FirstOffsets.TYPE, part.key()).orElse(FirstOffsets.NONE);
             FirstOffsets next = FirstOffsets.NONE;
             if (part.isApplication()) {
-                next = FirstOffsets.of(
-                        part, logClient.latestCommittedOffsets(part.id()).keySet(), logClient);
+                next = earlier.next(part, logClient.latestCommittedOffsets(part.id()), logClient);
                 if (!next.equals(next.keeping(earlier))) {
                     losses.recordDeleted(part);
                 }
             } else if (replacements.containsKey(part.key())) {
                 // The sink compares them itself, because it begins to read much later.
-                next = FirstOffsets.of(part, Set.of(), logClient).keeping(earlier);
+                next = earlier.next(part, Map.of(), logClient).keeping(earlier);
             }
             if (next.offsets().isEmpty()) {
                 stored.delete(FirstOffsets.TYPE, part.key());
@@ -145,6 +146,8 @@ public final class CheckedStart {
     /** Records the losses and the unmatched events of a run that has reached the end of its input. */
     void recordEnd() {
         losses.recordLosses();
+        // An application that has never committed counts as caught up if all its input has been deleted.
+        recordFirstOffsets();
         Objects.requireNonNull(unmatched).afterRun(instance.summary().steps());
     }
 }

@@ -7,7 +7,6 @@ import io.splashdam.streams.engine.log.LogClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -22,19 +21,20 @@ record FirstOffsets(Map<String, Long> offsets) {
 
     static final FirstOffsets NONE = new FirstOffsets(Map.of());
 
-    /** Reads the present beginnings of the inputs of a part, except for the given partitions and for topics that keep their rows. */
-    static FirstOffsets of(Part part, Set<TopicPartition> excepted, LogClient logClient) {
-        Map<String, Long> offsets = new TreeMap<>();
+    /** Reads the present beginnings of the partitions in which a part has not advanced. Topics that keep their rows are left out. */
+    FirstOffsets next(Part part, Map<TopicPartition, Long> committed, LogClient logClient) {
+        Map<String, Long> next = new TreeMap<>();
         for (String topic : part.inputsWithOffsets()) {
-            List<TopicPartition> partitions = Chain.partitions(logClient, topic)
-                    .filter(partition -> !excepted.contains(partition))
+            String topicId = logClient.topicId(topic);
+            List<TopicPartition> unread = Chain.partitions(logClient, topic)
+                    .filter(each -> committed.getOrDefault(each, -1L)
+                            <= get(topicId, each).orElse(-1L))
                     .toList();
-            if (!partitions.isEmpty() && !logClient.keepsRows(topic)) {
-                String topicId = logClient.topicId(topic);
-                partitions.forEach(each -> offsets.put(key(topicId, each), logClient.beginningOffset(each)));
+            if (!unread.isEmpty() && !logClient.keepsRows(topic)) {
+                unread.forEach(each -> next.put(key(topicId, each), logClient.beginningOffset(each)));
             }
         }
-        return new FirstOffsets(offsets);
+        return new FirstOffsets(next);
     }
 
     private static String key(String topicId, TopicPartition partition) {
