@@ -100,7 +100,12 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     }
 
     private String deadLetterTopic(@Nullable String own) {
-        return Objects.requireNonNullElse(own, pipelineId + "-dead-letters");
+        return Objects.requireNonNullElse(own, defaultDeadLetterTopic(pipelineId));
+    }
+
+    /** Returns the topic for the skipped records of parts without a dead letter topic of their own. */
+    public static String defaultDeadLetterTopic(String pipelineId) {
+        return pipelineId + "-dead-letters";
     }
 
     /** Begins the exchange with the other processes of a service. Called when the checks of its start have passed. */
