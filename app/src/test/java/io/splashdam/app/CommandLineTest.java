@@ -45,6 +45,7 @@ class CommandLineTest {
                 "savepoint",
                 "rollback",
                 "rescale",
+                "move",
                 "dead-letters",
                 "schemas",
                 "connect",

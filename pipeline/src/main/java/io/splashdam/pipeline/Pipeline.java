@@ -5,6 +5,7 @@ import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineFile;
 import io.splashdam.pipeline.definition.PipelinePicture;
 import io.splashdam.pipeline.lifecycle.PipelineRun;
+import io.splashdam.pipeline.move.MoveOperation;
 import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.recalculate.Choices;
 import io.splashdam.pipeline.reset.Operation;
@@ -14,6 +15,7 @@ import io.splashdam.pipeline.savepoint.RollbackOperation;
 import io.splashdam.pipeline.savepoint.SavepointOperation;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.LogConnection;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -295,6 +297,24 @@ public final class Pipeline implements AutoCloseable {
         return whileStopped(
                 new RescaleOperation(tasks, options.applications, options.keyedStores, options.isDryRun),
                 options.shared);
+    }
+
+    /**
+     * Moves the pipeline with its topics, its state and its targets to a cluster, as {@code splashdam move --execute} does. Afterwards,
+     * build the pipeline with that connection; the present log is refused. Call it before the start or after {@link #close}, when
+     * the producers have stopped. It can be repeated, also after a failure.
+     *
+     * @param cluster stays open. The pipeline's settings of Kafka's clients apply unless the connection has its own
+     * @throws PipelineException if a part or a producer is running, or the cluster has a topic or a group with one of the names
+     */
+    public ResetReport moveTo(LogConnection cluster) {
+        return moveTo(cluster, new MoveOptions());
+    }
+
+    /** Like {@link #moveTo(LogConnection)}, with options. */
+    public ResetReport moveTo(LogConnection cluster, MoveOptions options) {
+        return whileStopped(
+                new MoveOperation(cluster, options.topics, options.skippedGroups, options.isDryRun), options.shared);
     }
 
     private ResetReport whileStopped(Operation operation, SharedOptions options) {

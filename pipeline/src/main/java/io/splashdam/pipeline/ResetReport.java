@@ -3,7 +3,7 @@ package io.splashdam.pipeline;
 import java.util.List;
 
 /**
- * Describes what a savepoint, a rollback, a rescale or a reset has done, or would do. Immutable.
+ * Describes what a savepoint, a rollback, a rescale, a move or a reset has done, or would do. Immutable.
  *
  * @param notes what the user has to do or know
  * @param hasChanges false if there is nothing to do

@@ -2,6 +2,7 @@ package io.splashdam.app.run;
 
 import io.splashdam.pipeline.command.AcceptCommand;
 import io.splashdam.pipeline.command.LoadCommand;
+import io.splashdam.pipeline.command.MoveCommand;
 import io.splashdam.pipeline.command.PlanCommand;
 import io.splashdam.pipeline.command.PrintCommand;
 import io.splashdam.pipeline.command.RecalculateCommand;
@@ -33,6 +34,7 @@ public final class FileCommands {
         commands.put("savepoint", terminal -> new SavepointCommand(terminal, new FileOrApplication()));
         commands.put("rollback", terminal -> new RollbackCommand(terminal, new FileOrApplication()));
         commands.put("rescale", terminal -> new RescaleCommand(terminal, new FileOrigin()));
+        commands.put("move", terminal -> new MoveCommand(terminal, new FileOrigin()));
         return commands;
     }
 

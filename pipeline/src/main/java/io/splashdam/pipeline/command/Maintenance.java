@@ -29,7 +29,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
-/** Defines the options that {@code savepoint}, {@code rollback}, {@code rescale} and {@code reset} share, and opens the log of a stopped pipeline for them. */
+/** Defines the options that {@code savepoint}, {@code rollback}, {@code rescale}, {@code move} and {@code reset} share, and opens the log of a stopped pipeline for them. */
 public final class Maintenance {
     private static final int MIN_CLUSTER_TIMEOUT_MS = 1_000;
 
@@ -110,7 +110,8 @@ public final class Maintenance {
         }
     }
 
-    private ResetReport onCluster(ConnectOptions remote, Function<LogClient, ResetReport> command) {
+    /** Connects to a cluster, and runs a command on it. */
+    ResetReport onCluster(ConnectOptions remote, Function<LogClient, ResetReport> command) {
         remote.requireListener();
         int timeoutMs = Math.max(MIN_CLUSTER_TIMEOUT_MS, timeout.ms());
         Map<String, Object> config = remote.clientConfig(

@@ -55,7 +55,8 @@ public final class ProgramCommands {
                         new PrintCommand(terminal, program),
                         new SavepointCommand(terminal, program),
                         new RollbackCommand(terminal, program),
-                        new RescaleCommand(terminal, program))
+                        new RescaleCommand(terminal, program),
+                        new MoveCommand(terminal, program))
                 .forEach(root::addSubcommand);
         root.addSubcommand("perf", new LoadCommand(terminal, program));
         CommandShell.configure(root, terminal);

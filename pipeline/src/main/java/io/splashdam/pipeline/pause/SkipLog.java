@@ -1,8 +1,11 @@
 package io.splashdam.pipeline.pause;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelinePlan.Skip;
+import io.splashdam.pipeline.records.MovedOffsets;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.FailedRecord;
@@ -12,17 +15,22 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Stores which records users have allowed to be skipped. A decision holds for all processes of the pipeline, after a crash, and
  * whenever the record is read again. Thread-safe.
  */
-record SkipLog(LogClient logClient, PipelineRecords records) {
+public record SkipLog(LogClient logClient, PipelineRecords records) {
     /** Named {@code PART/RECORD}. */
     private static final RecordType<Skip> SKIP = RecordType.of("skip", Skip.class);
 
     private static final Pattern LINE_NUMBER = Pattern.compile(" (line|row) \\d+(?=$| \\(checksum \\w{2,}\\)$)");
+    /** Matches the {@link #name} of a record that is known by its position. */
+    private static final Pattern POSITION =
+            Pattern.compile("[^/]+/[-0-9a-f]{36}/topic (\\S+), partition (\\d+), offset (\\d+).*");
+
     private static final int MAX_ERROR_CHARS = 500;
 
     /** Stores a decision, after it has created the topic for the dead letter. */
@@ -48,6 +56,26 @@ record SkipLog(LogClient logClient, PipelineRecords records) {
     /** Returns a number that changes with each decision. It is much cheaper than {@link #allows}. */
     long version() {
         return records.version(SKIP);
+    }
+
+    /** Lets the decisions apply to the same records in copies of their topics. */
+    public void move(MovedOffsets offsets) {
+        Snapshot stored = records.read();
+        Map<String, Skip> skips = stored.all(SKIP);
+        // The new name of one record can be the old name of another one.
+        skips.keySet().forEach(name -> stored.delete(SKIP, name));
+        skips.forEach((name, skip) -> stored.put(SKIP, movedName(name, offsets), skip));
+        stored.write();
+    }
+
+    private static String movedName(String name, MovedOffsets offsets) {
+        Matcher position = POSITION.matcher(name);
+        if (!position.matches()) {
+            return name;
+        }
+        var partition = new TopicPartition(position.group(1), Integer.parseInt(position.group(2)));
+        long offset = offsets.of(partition, Long.parseLong(position.group(3)));
+        return name.substring(0, position.start(3)) + offset + name.substring(position.end(3));
     }
 
     private void createTopic(SupervisedPart part) {

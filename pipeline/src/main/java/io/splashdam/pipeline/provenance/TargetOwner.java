@@ -3,10 +3,14 @@ package io.splashdam.pipeline.provenance;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.records.Arrival;
+import io.splashdam.pipeline.records.Departure;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,6 +25,9 @@ public record TargetOwner(PipelineRecords records) {
 
     /** Named by the proposed id. */
     private static final RecordType<Proposal> LOG_ID = RecordType.of("log-id", Proposal.class);
+
+    /** The records that describe a log itself. A move does not copy them. */
+    public static final List<RecordType<?>> TYPES_OF_LOG = List.of(LOG_ID, Arrival.TYPE, Departure.TYPE);
 
     /** Records when an instance has proposed an id for the log. */
     private record Proposal(long timeMs) {}
@@ -42,8 +49,23 @@ public record TargetOwner(PipelineRecords records) {
         return owner.isPresent() && !owner.equals(logId());
     }
 
-    /** Returns the refusal for those of the sinks, by their names, whose targets have results of another log. */
+    /**
+     * Returns the refusal for those of the sinks, by their names, whose targets have results of another log. A log that the
+     * pipeline has left, or has not completely moved to, is refused with any sinks.
+     */
     public Optional<PipelineException> refusal(Map<String, SinkConnector> sinks) {
+        return refusalAfterMove().or(() -> refusalOfTargets(sinks));
+    }
+
+    private Optional<PipelineException> refusalAfterMove() {
+        Snapshot stored = records.read();
+        return Departure.in(stored)
+                .map(departure -> departure.refusal(records.pipelineId()))
+                .or(() -> Arrival.in(stored).flatMap(arrival -> arrival.refusal(records.pipelineId())));
+    }
+
+    /** Returns the part of the {@link #refusal} that concerns the targets. */
+    public Optional<PipelineException> refusalOfTargets(Map<String, SinkConnector> sinks) {
         Map<String, SinkConnector> refused = new TreeMap<>(sinks);
         refused.values().removeIf(sink -> !isOfOtherLog(sink));
         return refused.isEmpty() ? Optional.empty() : Optional.of(describe(refused));

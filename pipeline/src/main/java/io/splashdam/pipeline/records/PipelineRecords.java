@@ -6,6 +6,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +114,25 @@ public final class PipelineRecords {
 
     public void delete(RecordType<?> type, String name) {
         read().delete(type, name).write();
+    }
+
+    /**
+     * Replaces these records with those of another log.
+     *
+     * @param kept the types that are neither copied nor deleted
+     * @param change is applied to each key and each value
+     */
+    public void replaceWith(PipelineRecords other, List<RecordType<?>> kept, UnaryOperator<String> change) {
+        Map<Integer, Map<String, String>> changes = new HashMap<>();
+        for (int partition = 0; partition < PARTITION_COUNT; partition++) {
+            Map<String, String> values = readPartition(partition);
+            values.replaceAll((key, value) -> "");
+            other.readPartition(partition).forEach((key, value) -> values.put(change.apply(key), change.apply(value)));
+            kept.forEach(type -> values.keySet().removeIf(key -> key.startsWith(type.key(""))));
+            values.remove(FormatVersion.KEY);
+            changes.put(partition, values);
+        }
+        write(changes);
     }
 
     /** Returns a number that changes with each write to the partition of a type. It is much cheaper than {@link #read}. */

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Reads a topic that sources write. Its history begins at offset 0, or where the last {@link TopicRewrite} has put it. It keeps no
- * state.
+ * Reads a topic that sources write. Its history begins at offset 0, or where the last {@link TopicRewrite} or move has put it. It
+ * keeps no state.
  */
 public record InputTopic(Cluster cluster, String pipelineId, String name) {
 
@@ -28,6 +28,11 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
     /** Returns the offsets at which the history begins. Earlier records have been copied or replaced, and are not missing. */
     public List<Long> historyStart() {
         return progress().map(RewriteProgress::start).orElse(List.of());
+    }
+
+    /** Records that no record is missing before these offsets. No rewrite may be in progress. */
+    public void setHistoryStart(List<Long> offsets) {
+        records().put(RewriteProgress.TYPE, progressName(), RewriteProgress.done(offsets));
     }
 
     /** Returns true if a rewrite has begun, and has not finished. */

@@ -65,7 +65,8 @@ record RewriteProgress(Step step, List<Long> start, List<Long> ends, List<Long> 
         return new RewriteProgress(nextStep, ends, ends, ends, before, same);
     }
 
-    RewriteProgress done() {
+    /** Returns the progress of a rewrite that has finished. */
+    static RewriteProgress done(List<Long> start) {
         return new RewriteProgress(Step.DONE, start, start, start, new Before(List.of(), Map.of()), SameRecords.EQUAL);
     }
 }

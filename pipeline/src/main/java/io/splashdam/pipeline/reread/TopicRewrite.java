@@ -282,7 +282,7 @@ public final class TopicRewrite {
                 .boxed()
                 .collect(Collectors.toMap(number -> new TopicPartition(topic.name(), number), progress.start()::get));
         topic.cluster().admin().deleteRecords(start);
-        return store(progress.done());
+        return store(RewriteProgress.done(progress.start()));
     }
 
     private RewriteProgress store(RewriteProgress progress) {

@@ -8,6 +8,7 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.TopicDefinition;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Journal;
+import io.splashdam.pipeline.reset.Report;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.state.remedy.Remedy;

@@ -16,6 +16,7 @@ import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Journal;
+import io.splashdam.pipeline.reset.Report;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.Stopped;
 import io.splashdam.pipeline.reset.TopicOwners;

@@ -9,9 +9,11 @@ import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.UnknownApplication;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.records.PipelineRecords;
+import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.InternalTopics;
 import io.splashdam.pipeline.reset.Journal;
+import io.splashdam.pipeline.reset.Report;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.Start;
 import io.splashdam.pipeline.reset.Stopped;
@@ -139,7 +141,7 @@ final class Savepoint {
                                         : null,
                                 manifest.offsetsIn(topic).findAny().isPresent() ? saveUnread(topic, ends) : null,
                                 keyFields,
-                                cluster.hasExpired(topic, List.of()),
+                                cluster.hasExpired(topic, new InputTopic(cluster, graph.id(), topic).historyStart()),
                                 withdrawal.returns(cluster.logClient().topicId(topic), ends.size())));
     }
 

@@ -19,7 +19,12 @@ public record OmittedOffsets(long from, long end) {
     }
 
     public Commit addTo(Commit commit) {
-        return from < end ? commit.with(FROM, from).with(END, end) : commit;
+        return from < end ? replaceIn(commit) : commit;
+    }
+
+    /** Like {@link #addTo}, but an empty range replaces the range of the commit too. */
+    Commit replaceIn(Commit commit) {
+        return commit.with(FROM, from).with(END, end);
     }
 
     /** Returns true if the records before {@link #end} have never been sent. */

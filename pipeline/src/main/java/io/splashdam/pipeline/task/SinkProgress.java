@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.records.MovedOffsets;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.pipeline.GroupOffsets;
@@ -76,6 +77,17 @@ public final class SinkProgress {
     /** Returns a commit after which a target that stores its position is written from the beginning of the partition. */
     public static Commit voidingTarget(long offset) {
         return Commit.at(offset).with(START_OVER, 1);
+    }
+
+    /** Returns the commit of a sink for a copy of its partition. */
+    public static Commit moved(Commit commit, TopicPartition partition, MovedOffsets offsets) {
+        Commit moved = new Commit(offsets.of(partition, commit.offset()), commit.metadata())
+                .with(FIRST, offsets.of(partition, commit.entry(FIRST, 0)))
+                .with(LIMIT, offsets.of(partition, commit.entry(LIMIT, Long.MAX_VALUE)));
+        OmittedOffsets omitted = OmittedOffsets.of(commit);
+        long from = omitted.isUnsent() ? 0 : offsets.of(partition, omitted.from());
+        long end = offsets.of(partition, omitted.end());
+        return omitted.equals(OmittedOffsets.NONE) ? moved : new OmittedOffsets(from, end).replaceIn(moved);
     }
 
     /** Reads the positions of the open sink. If its target stores none, those of the group apply. */

@@ -14,6 +14,7 @@ import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.provenance.TargetOwner;
+import io.splashdam.pipeline.records.Arrival;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
@@ -80,6 +81,9 @@ public final class SinkTask extends ConnectorTask {
     private List<TopicPartition> partitions = List.of();
     private @Nullable SinkProgress progress;
     private Map<String, String> topicIds = Map.of();
+
+    /** The ids by which the target knows the topics. They differ from those in the log after a move (ADR 240). */
+    private Map<String, String> topicIdsInTarget = Map.of();
 
     /** The ends of the unread corrections of a return. They precede new results, which can be in other partitions. */
     private final Map<TopicPartition, Long> correctionEnds = new HashMap<>();
@@ -259,6 +263,7 @@ public final class SinkTask extends ConnectorTask {
         topicIds = topicIds();
         rowOrder.onOpen(partitions.size(), topicIds);
         pipelineRecords.create();
+        topicIdsInTarget = Arrival.firstTopicIds(pipelineRecords.read(), topicIds);
         var offsets = new GroupOffsets(group, topics, logClient, opened, pipelineRecords.topic());
         SinkProgress checked = new SinkProgress(group, offsets, logClient);
         progress = checked;
@@ -278,7 +283,7 @@ public final class SinkTask extends ConnectorTask {
         isIdempotent = false;
         skipped = withdrawal().skipped(partitions, topicIds, isIdempotent);
         ReplacingSink openedSink = replacing.openReplacement(
-                new SinkConnector.Context(group, partitions, Map.of(), topicIds), due.request(), skipped);
+                new SinkConnector.Context(group, partitions, Map.of(), topicIdsInTarget), due.request(), skipped);
         sink = openedSink;
         SinkReplacement begun = new SinkReplacement(due, openedSink, partitions, logClient);
         replacement = begun;
@@ -286,7 +291,8 @@ public final class SinkTask extends ConnectorTask {
     }
 
     private void continueTarget(SinkProgress checked, RecordSource source, GroupOffsets offsets) throws IOException {
-        Sink openedSink = connector.open(new SinkConnector.Context(group, partitions, checked.committed(), topicIds));
+        Sink openedSink =
+                connector.open(new SinkConnector.Context(group, partitions, checked.committed(), topicIdsInTarget));
         sink = openedSink;
         isIdempotent = connector instanceof KeyedSinkConnector keyed
                 && keyed.keyFields().isPresent();
@@ -457,7 +463,7 @@ public final class SinkTask extends ConnectorTask {
         if (batch.count() > 0 && !pending.hasAdvanced(batch.partition())) {
             lags.advance(batch.partition(), batch.offset(0), batch.timestampMs(0));
         }
-        String topicId = topicIds.getOrDefault(batch.partition().topic(), "");
+        String topicId = topicIdsInTarget.getOrDefault(batch.partition().topic(), "");
         OffsetRanges withdrawn = skipped.getOrDefault(batch.partition(), OffsetRanges.NONE);
         OmittedOffsets omitted = replacement == null ? open(progress).omitted(batch.partition()) : OmittedOffsets.NONE;
         for (int row = 0; row < batch.count() && batch.offset(row) < end; row++) {
@@ -533,7 +539,8 @@ public final class SinkTask extends ConnectorTask {
             String reason = lettered.contains(Place.of(record))
                     ? null
                     : failure.reasons().get(record);
-            if (reason != null && !withdrawal().includes(record)) {
+            String topicId = topicIds.getOrDefault(record.partition().topic(), "");
+            if (reason != null && !withdrawal().includes(record, topicId)) {
                 Header line = LineHeader.find(pending.allHeaders(record));
                 deadLetters.reject(commit, record, line, reason, isIdempotent);
                 written.add(Place.of(record));

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.task;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.SinkRecord;
+import io.splashdam.pipeline.records.MovedOffsets;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.records.Snapshot;
@@ -35,7 +36,13 @@ public final class Withdrawal {
      * @param undoneEnd the offset after the undone results. Corrections and copies of unread records follow them
      * @param end the offset of the first new result
      */
-    public record Return(long from, long undoneEnd, long end) {}
+    public record Return(long from, long undoneEnd, long end) {
+        /** Returns the same return in a copy of its partition. */
+        public Return moved(TopicPartition partition, MovedOffsets offsets) {
+            return new Return(
+                    offsets.of(partition, from), offsets.of(partition, undoneEnd), offsets.of(partition, end));
+        }
+    }
 
     /** Holds the returns that are in effect for one partition, with the oldest one first. */
     private record Returns(List<Return> all) {}
@@ -107,9 +114,9 @@ public final class Withdrawal {
     }
 
     /** Returns true for an undone result, and for a tombstone of a return. */
-    boolean includes(SinkRecord record) {
+    boolean includes(SinkRecord record, String topicId) {
         return find(record.headers()).isPresent()
-                || returnsIn(record.topicId(), record.partition().partition())
+                || returnsIn(topicId, record.partition().partition())
                         .anyMatch(each -> record.offset() >= each.from && record.offset() < each.undoneEnd);
     }
 

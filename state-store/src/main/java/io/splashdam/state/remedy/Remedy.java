@@ -104,6 +104,26 @@ public record Remedy(String tool, String program, String java) {
                 .inJavaAlso("build one of this application, with the key app.NAME.application.id");
     }
 
+    /** Names the move of a pipeline to a cluster, whose address may be unknown. */
+    public static Remedy move() {
+        Remedy remedy = command("move", " --to HOST:PORT --execute", "`pipeline.moveTo(cluster)`");
+        String log = " (with the --embedded or --bootstrap of the old log, if any)";
+        return new Remedy(remedy.tool + log, remedy.program + log, remedy.java + " on the old log");
+    }
+
+    /** Names the way to run a pipeline on a cluster. */
+    public static Remedy onCluster() {
+        return flagOrJava("--bootstrap HOST:PORT", "build(LogConnection.to(…))");
+    }
+
+    public static Remedy moveTopic(String topic) {
+        return option("--topic", "MoveOptions.topic", topic);
+    }
+
+    public static Remedy skipGroup(String group) {
+        return option("--skip-group", "MoveOptions.skipGroup", group);
+    }
+
     public static Remedy keepTopic(String topic) {
         return option("--keep-topic", "RollbackOptions.keepTopic", topic);
     }

@@ -75,6 +75,11 @@ public record StoredApplication(LogClient logClient, String id) {
         return topics.contains(id + DEFINITIONS) || topics.contains(ResetMarker.topicOf(id));
     }
 
+    /** Returns the topic with the {@link #state}, which need not exist. */
+    public String stateTopic() {
+        return ResetMarker.topicOf(id);
+    }
+
     /** Returns the topic in which a rescale collects the new state. */
     public String rescaleTopic() {
         return id + ResetMarker.RESCALE_SUFFIX;

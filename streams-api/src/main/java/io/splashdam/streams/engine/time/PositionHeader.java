@@ -5,7 +5,10 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongUnaryOperator;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,32 @@ public final class PositionHeader {
         /** Returns the writer of a record, or {@link #NO_WRITER} if it has no valid header. */
         public long of(List<Header> headers, int partition) {
             return read(headers, partition, ignored);
+        }
+    }
+
+    /** Changes positions for a log in which their source records have other offsets (ADR 240). Owned by one thread. */
+    public static final class Mover {
+        private final Map<Long, LongUnaryOperator> offsetsBySource = new HashMap<>();
+        private final TimedPosition timed = new TimedPosition(new Position());
+        private final ByteSink buffer = new ByteSink(64);
+
+        /** Sets the function that returns the new offsets of a partition. */
+        public void put(String topic, int partition, LongUnaryOperator offsets) {
+            offsetsBySource.put(Position.source(topic, partition, true), offsets);
+            offsetsBySource.put(Position.source(topic, partition, false), offsets);
+        }
+
+        /** Returns the headers of a record, with the new offset in its position if it has one. */
+        public List<Header> move(List<Header> headers, int partition) {
+            long writer = read(headers, partition, timed);
+            Position position = timed.position();
+            // A WriterHeader has a negative writer, and no position.
+            LongUnaryOperator offsets = writer > NO_WRITER ? offsetsBySource.get(position.number(1)) : null;
+            if (offsets == null || position.length() <= 2) {
+                return headers;
+            }
+            position.add(2, offsets.applyAsLong(position.number(2)) - position.number(2));
+            return add(headers, writer, timed, buffer);
         }
     }
 

@@ -1,0 +1,24 @@
+package io.splashdam.pipeline.move;
+
+import io.splashdam.streams.engine.operator.Row;
+
+/** Sums up the records of a topic. Used by one thread. */
+final class Content {
+    long records;
+    long largestBytes;
+    long oldestMs = Long.MAX_VALUE;
+    long oldestUnreadMs = Long.MAX_VALUE;
+    long newestMs;
+
+    /** @param isUnread true if a part of the pipeline has yet to process the record */
+    void add(Row record, boolean isUnread) {
+        records++;
+        largestBytes = Math.max(largestBytes, PartitionWriter.bytesOf(record));
+        long timestampMs = record.timestampMs();
+        if (timestampMs >= 0) {
+            newestMs = Math.max(newestMs, timestampMs);
+            oldestMs = Math.min(oldestMs, timestampMs);
+            oldestUnreadMs = isUnread ? Math.min(oldestUnreadMs, timestampMs) : oldestUnreadMs;
+        }
+    }
+}

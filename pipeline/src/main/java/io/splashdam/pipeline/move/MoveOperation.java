@@ -1,0 +1,30 @@
+package io.splashdam.pipeline.move;
+
+import io.splashdam.pipeline.MoveOptions;
+import io.splashdam.pipeline.ResetReport;
+import io.splashdam.pipeline.definition.PipelineDefinition;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.Operation;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.engine.log.LogClient;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Describes a move. {@link MoveOptions} explains the choices. */
+public record MoveOperation(LogConnection cluster, Set<String> topics, Set<String> skippedGroups, boolean isDryRun)
+        implements Operation {
+    @Override
+    public ResetReport run(Request request) {
+        PipelineDefinition definition =
+                Objects.requireNonNull(request.definition(), "Expected a pipeline, but got only an id");
+        Map<String, Object> settings = new HashMap<>(definition.clientSettings());
+        // A consumer waits for its last fetch when it is closed.
+        settings.put("fetch.max.wait.ms", 10);
+        try (LogClient log = cluster.unwrap(LogClient.class).withSettings(settings)) {
+            return new Move(request, this, new Cluster(log)).run();
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package io.splashdam.pipeline.move;
+
+import static io.splashdam.pipeline.move.CopiedSettings.CLEANUP;
+import static io.splashdam.pipeline.move.CopiedSettings.RETENTION_MS;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.move.PartitionWriter.Writers;
+import io.splashdam.pipeline.reread.InputTopic;
+import io.splashdam.pipeline.reset.Cluster;
+import io.splashdam.pipeline.reset.Report;
+import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.task.TopicScan;
+import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.RowReceiver;
+import io.splashdam.streams.engine.operator.Row;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+/** Copies one topic. It reads the topic twice: first to place its records, and then to write them. Used by one thread. */
+final class TopicCopy {
+    private final Request request;
+    private final Cluster source;
+    private final String name;
+    private final String originalId;
+    private final List<Long> ends;
+    private final Map<String, String> declared = new TreeMap<>();
+    private final Content content = new Content();
+
+    /** Is empty if nothing refers to the offsets of the topic. Its copy then begins at offset 0, and has no gaps. */
+    private final List<Placement> placements = new ArrayList<>();
+
+    private CopiedSettings settings;
+
+    /** Returns the record that the copy gets for an original record. */
+    interface Conversion {
+        /** @param index the number of earlier records in the partition */
+        SourceRecord convert(TopicPartition partition, long offset, long index, Row record);
+    }
+
+    TopicCopy(Request request, String name) {
+        this.request = request;
+        this.source = request.cluster();
+        this.name = name;
+        this.originalId = source.logClient().topicId(name);
+        this.ends = source.ends(name);
+        request.graph().topics().stream()
+                .filter(topic -> topic.name().equals(name))
+                .forEach(topic -> declared.putAll(topic.settings()));
+        this.settings = new CopiedSettings(
+                        source.describe(name).config(), source.logClient().topicSettings(name))
+                .with(declared);
+    }
+
+    String name() {
+        return name;
+    }
+
+    String originalId() {
+        return originalId;
+    }
+
+    int partitionCount() {
+        return ends.size();
+    }
+
+    CopiedSettings settings() {
+        return settings;
+    }
+
+    List<Placement> placements() {
+        return placements;
+    }
+
+    /** Returns true if the original has been written since this object was created. */
+    boolean hasChanged() {
+        return !source.ends(name).equals(ends);
+    }
+
+    /** Reads a topic whose offsets are not stored anywhere. */
+    void count() {
+        scan((number, offset, record) -> content.add(record, false));
+    }
+
+    /** Reads a topic, and decides which offsets its records get. */
+    void place(ToLongFunction<TopicPartition> firstUnread) {
+        long[] unread = new long[ends.size()];
+        for (int number = 0; number < ends.size(); number++) {
+            var partition = new TopicPartition(name, number);
+            unread[number] = firstUnread.applyAsLong(partition);
+            placements.add(
+                    new Placement(source.logClient().beginningOffset(partition), unread[number], ends.get(number)));
+        }
+        scan((number, offset, record) -> {
+            placements.get(number).add(offset);
+            content.add(record, offset >= unread[number]);
+        });
+    }
+
+    private void scan(RowReceiver receiver) {
+        Progress progress = new Progress(request.progress(), "reading " + name);
+        new TopicScan(source.logClient(), name).read(any -> 0, ends, (number, offset, record) -> {
+            receiver.accept(number, offset, record);
+            progress.onReached(offset, ends.get(number), "offsets of a partition");
+        });
+    }
+
+    /** Returns where the history of the copy begins. That is before its log start offset if the original has lost records. */
+    List<Long> historyStart() {
+        List<Long> original = new InputTopic(source, request.pipelineId(), name).historyStart();
+        return IntStream.range(0, placements.size())
+                .mapToObj(number -> placements.get(number).of(number < original.size() ? original.get(number) : 0))
+                .toList();
+    }
+
+    /** Adds the step to a report, and chooses the retention. Called once, after the topic has been read. */
+    void plan(Report report, long nowMs) {
+        long skipped = placements.stream().mapToLong(Placement::beginning).sum();
+        report.step(
+                "copy topic",
+                name,
+                content.records + " records"
+                        + (skipped > 0 ? ", after " + skipped + " blank records that are deleted again" : ""));
+        if (nowMs - content.oldestMs > settings.retentionMs()) {
+            keepOldRecords(report, nowMs);
+        }
+    }
+
+    /** Our brokers count the retention of old events from the time of writing (ADR 186), but those of Apache Kafka do not. */
+    private void keepOldRecords(Report report, long nowMs) {
+        boolean hasOldUnread = nowMs - content.oldestUnreadMs > settings.retentionMs();
+        boolean isWhole = historyStart()
+                .equals(placements.stream().map(Placement::beginning).toList());
+        String risk = "topic " + name + " has records from " + Instant.ofEpochMilli(content.oldestMs)
+                + ", which Apache Kafka would delete at once with " + RETENTION_MS + "=" + settings.retentionMs();
+        Remedy unlimited = Remedy.setting("topic." + name + "." + RETENTION_MS, "-1");
+        if (declared.containsKey(RETENTION_MS) && hasOldUnread) {
+            throw new PipelineException(
+                    PipelineException.Reason.CONFLICT,
+                    risk + ", and some are unread; let the pipeline process them first, or declare " + unlimited);
+        } else if (declared.containsKey(RETENTION_MS)) {
+            report.note(risk + ". To keep them, declare " + unlimited);
+        } else if (hasOldUnread || (isWhole && !placements.isEmpty())) {
+            long retentionMs = settings.retentionMs() + nowMs - content.oldestMs;
+            settings = settings.with(Map.of(RETENTION_MS, String.valueOf(retentionMs)));
+            report.note(risk + ". Its copy gets " + RETENTION_MS + "=" + retentionMs);
+        }
+    }
+
+    /** Writes the records to the new topic, which is empty and has its final settings. */
+    void write(Writers writers, Conversion conversion) {
+        Progress progress = new Progress(request.progress(), "writing " + name);
+        LogClient log = writers.log();
+        long nowMs = System.currentTimeMillis();
+        List<PartitionWriter> partitions = IntStream.range(0, ends.size())
+                .mapToObj(number -> new PartitionWriter(
+                        writers, new TopicPartition(name, number), Math.min(nowMs, content.oldestMs)))
+                .toList();
+        withSettings(log, CopiedSettings.whileWriting(log.topicSettings(name), content, nowMs), () -> {
+            if (placements.stream().anyMatch(placement -> placement.beginning() > 0)) {
+                // A topic that is only compacted refuses to delete records.
+                boolean isCompacted = "compact".equals(log.topicSettings(name).get(CLEANUP));
+                withSettings(
+                        log, isCompacted ? Map.of(CLEANUP, "delete") : Map.of(), () -> begin(partitions, progress));
+            }
+            writeRecords(partitions, conversion, progress);
+        });
+    }
+
+    /** After a failure, the settings stay, because a repetition creates the topic again. */
+    private void withSettings(LogClient log, Map<String, String> temporary, Runnable action) {
+        Map<String, String> before = new TreeMap<>(log.topicSettings(name));
+        before.keySet().retainAll(temporary.keySet());
+        temporary.forEach((key, value) -> log.setTopicSetting(name, key, value));
+        action.run();
+        before.forEach((key, value) -> log.setTopicSetting(name, key, value));
+    }
+
+    private void begin(List<PartitionWriter> partitions, Progress progress) {
+        for (int number = 0; number < partitions.size(); number++) {
+            long beginning = placements.get(number).beginning();
+            String unit = "blank records of partition " + number;
+            partitions.get(number).beginAt(beginning, reached -> progress.onReached(reached, beginning, unit));
+        }
+    }
+
+    /** Writes one partition after the other, so that only one of them buffers records. */
+    private void writeRecords(List<PartitionWriter> partitions, Conversion conversion, Progress progress) {
+        long[] written = {0};
+        for (int number = 0; number < partitions.size(); number++) {
+            var partition = new TopicPartition(name, number);
+            PartitionWriter writer = partitions.get(number);
+            long earlier = written[0];
+            read(number, (any, offset, record) -> {
+                long index = written[0]++ - earlier;
+                writer.append(
+                        placements.isEmpty() ? index : placements.get(any).of(offset),
+                        conversion.convert(partition, offset, index, record));
+                progress.onReached(written[0], content.records, "records");
+            });
+            writer.finish(placements.isEmpty() ? written[0] - earlier : ends.get(number));
+        }
+    }
+
+    private void read(int partition, RowReceiver receiver) {
+        new TopicScan(source.logClient(), name)
+                .read(number -> number == partition ? 0 : Long.MAX_VALUE, ends.subList(0, partition + 1), receiver);
+    }
+}
