@@ -199,6 +199,7 @@ final class Move {
         }
         // All topics are created first, so that a missing permission is noticed early.
         for (TopicCopy copy : copies) {
+            request.progress().accept("creating " + copy.name());
             Map<String, String> ids = Arrival.firstTopicIds(records.read(), Map.of(copy.name(), copy.originalId()));
             translation.onCreated(copy, destination.create(copy, Objects.requireNonNull(ids.get(copy.name()))));
         }
@@ -214,6 +215,7 @@ final class Move {
                                 .orElse(translation.ofHistory(groups::firstUnprocessed)));
             }
         }
+        request.progress().accept("setting offsets");
         translation.copyRecords(records, destination);
         groups.write(destination.cluster(), translation);
     }

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.move;
 
 import io.splashdam.pipeline.MoveOptions;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.reset.Cluster;
@@ -24,6 +25,12 @@ public record MoveOperation(LogConnection cluster, Set<String> topics, Set<Strin
         // A consumer waits for its last fetch when it is closed.
         settings.put("fetch.max.wait.ms", 10);
         try (LogClient log = cluster.unwrap(LogClient.class).withSettings(settings)) {
+            if (!log.hasGroups()) {
+                throw new PipelineException(
+                        PipelineException.Reason.INVALID,
+                        "a pipeline moves through Kafka's protocol, and not to an embedded connection;"
+                                + " pass LogConnection.to(address, settings)");
+            }
             return new Move(request, this, new Cluster(log)).run();
         }
     }

@@ -16,10 +16,13 @@ import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RowReceiver;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.time.PositionHeader;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -36,6 +39,9 @@ final class TopicCopy {
 
     /** Is empty if nothing refers to the offsets of the topic. Its copy then begins at offset 0, and has no gaps. */
     private final List<Placement> placements = new ArrayList<>();
+
+    /** The tasks that have written records, as far as the headers name them. */
+    private final Set<Long> writers = new HashSet<>(Set.of(PositionHeader.NO_WRITER));
 
     private CopiedSettings settings;
 
@@ -79,6 +85,10 @@ final class TopicCopy {
         return placements;
     }
 
+    Set<Long> writers() {
+        return writers;
+    }
+
     /** Returns true if the original has been written since this object was created. */
     boolean hasChanged() {
         return !source.ends(name).equals(ends);
@@ -98,7 +108,9 @@ final class TopicCopy {
             placements.add(
                     new Placement(source.logClient().beginningOffset(partition), unread[number], ends.get(number)));
         }
+        var finder = new PositionHeader.Writers();
         scan((number, offset, record) -> {
+            writers.add(finder.of(record.headers(), number));
             placements.get(number).add(offset);
             content.add(record, offset >= unread[number]);
         });
@@ -155,13 +167,13 @@ final class TopicCopy {
     }
 
     /** Writes the records to the new topic, which is empty and has its final settings. */
-    void write(Writers writers, Conversion conversion) {
+    void write(Writers producers, Conversion conversion) {
         Progress progress = new Progress(request.progress(), "writing " + name);
-        LogClient log = writers.log();
+        LogClient log = producers.log();
         long nowMs = System.currentTimeMillis();
         List<PartitionWriter> partitions = IntStream.range(0, ends.size())
                 .mapToObj(number -> new PartitionWriter(
-                        writers, new TopicPartition(name, number), Math.min(nowMs, content.oldestMs)))
+                        producers, new TopicPartition(name, number), Math.min(nowMs, content.oldestMs)))
                 .toList();
         withSettings(log, CopiedSettings.whileWriting(log.topicSettings(name), content, nowMs), () -> {
             if (placements.stream().anyMatch(placement -> placement.beginning() > 0)) {

@@ -42,7 +42,9 @@ final class Translation implements MovedOffsets {
         for (TopicCopy copy : all) {
             copies.put(copy.name(), copy);
             for (int number = 0; number < copy.placements().size(); number++) {
-                positions.put(copy.name(), number, copy.placements().get(number)::of);
+                for (long writer : copy.writers()) {
+                    positions.put(copy.name(), writer, number, copy.placements().get(number)::of);
+                }
             }
         }
     }

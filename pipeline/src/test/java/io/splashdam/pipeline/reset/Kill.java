@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Ends a command at one of its steps. As after {@code kill -9}, no later step reaches the log. */
 public final class Kill {
     private static final String STEPS =
-            "source|fence|deleteTopics|createTopic.*|growTopic|setOffsets|commit|beginCommit";
+            "source|fence|deleteTopics|deleteRecords|setTopicSetting|createTopic.*|growTopic|setOffsets|commit|beginCommit";
 
     private int stepsLeft;
 
@@ -30,6 +30,17 @@ public final class Kill {
     public static boolean after(int steps, PipelineBuilder definition, LogConnection log, Consumer<Pipeline> command) {
         try (Pipeline pipeline = definition.build((LogClient) new Kill(steps).watched(LogClient.class, log))) {
             command.accept(pipeline);
+            return false;
+        } catch (Killed e) {
+            return true;
+        }
+    }
+
+    /** Does the same for a move, whose steps on both logs count. */
+    public static boolean ofMoveAfter(int steps, PipelineBuilder definition, LogConnection log, LogConnection cluster) {
+        Kill kill = new Kill(steps);
+        try (Pipeline pipeline = definition.build((LogClient) kill.watched(LogClient.class, log))) {
+            pipeline.moveTo((LogClient) kill.watched(LogClient.class, cluster));
             return false;
         } catch (Killed e) {
             return true;

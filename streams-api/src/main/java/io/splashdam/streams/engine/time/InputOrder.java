@@ -63,10 +63,8 @@ public record InputOrder(
         if (!hasLogicalTime(writer)) {
             return new PositionRule.OfWriter(kind == Kind.PACKED ? -1 : application, level);
         }
-        // The offsets of different writers interleave by chance, so each writer is a source of its own.
-        String name = writer == PositionHeader.NO_WRITER ? partition.topic() : partition.topic() + " " + writer;
         return new PositionRule.OfSource(
-                Position.source(name, partition.partition(), kind == Kind.TABLE),
+                Position.source(partition.topic(), writer, partition.partition(), kind == Kind.TABLE),
                 application,
                 level,
                 taskOf(writer) != PositionHeader.NO_WRITER,

@@ -36,6 +36,11 @@ public final class Position implements Comparable<Position> {
         return (isTable ? 0 : 1L << 62) | (topic.hashCode() & 0x3fff_ffffL) << 32 | Integer.toUnsignedLong(partition);
     }
 
+    /** Does the same for the records of one writer. The offsets of different writers interleave by chance, so each is a source of its own. */
+    public static long source(String topic, long writer, int partition, boolean isTable) {
+        return source(writer == PositionHeader.NO_WRITER ? topic : topic + " " + writer, partition, isTable);
+    }
+
     public static Position min(Position one, Position other) {
         return one.compareTo(other) <= 0 ? one : other;
     }

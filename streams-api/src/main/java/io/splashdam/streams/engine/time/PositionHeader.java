@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.operator.Origin;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -47,10 +48,10 @@ public final class PositionHeader {
         private final TimedPosition timed = new TimedPosition(new Position());
         private final ByteSink buffer = new ByteSink(64);
 
-        /** Sets the function that returns the new offsets of a partition. */
-        public void put(String topic, int partition, LongUnaryOperator offsets) {
-            offsetsBySource.put(Position.source(topic, partition, true), offsets);
-            offsetsBySource.put(Position.source(topic, partition, false), offsets);
+        /** Sets the function that returns the new offsets for the records of a writer in a partition. */
+        public void put(String topic, long writer, int partition, LongUnaryOperator offsets) {
+            offsetsBySource.put(Position.source(topic, writer, partition, true), offsets);
+            offsetsBySource.put(Position.source(topic, writer, partition, false), offsets);
         }
 
         /** Returns the headers of a record, with the new offset in its position if it has one. */
@@ -62,7 +63,8 @@ public final class PositionHeader {
             if (offsets == null || position.length() <= 2) {
                 return headers;
             }
-            position.add(2, offsets.applyAsLong(position.number(2)) - position.number(2));
+            long offset = Origin.blockOfRow(position.number(2));
+            position.add(2, Origin.offsetOfRow(offsets.applyAsLong(offset) - offset, 0));
             return add(headers, writer, timed, buffer);
         }
     }
