@@ -13,8 +13,10 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,51 @@ class SecureIT {
             assertThat(succeeded(broker.run("users --command-config " + renewed)))
                     .contains("admin  SCRAM-SHA-256,SCRAM-SHA-512")
                     .doesNotContain("alice");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void aPipelineMovesHereWithTheDocumentedAcls() throws IOException {
+        Path input = Files.writeString(directory.resolve("in.csv"), "id\na\n");
+        Path file = Files.write(
+                directory.resolve("shop.properties"),
+                List.of(
+                        "source.in.type=files",
+                        "source.in.mode=feed",
+                        "source.in.format=csv",
+                        "source.in.path=" + input,
+                        "source.in.topic=orders",
+                        "sink.out.type=file",
+                        "sink.out.topics=orders",
+                        "sink.out.directory=" + directory.resolve("out")));
+        Path alice = directory.resolve("alice.properties");
+        String embedded = file + " --embedded " + directory.resolve("old");
+        succeeded(CommandRun.of(("run " + embedded).split(" ")));
+        Files.writeString(input, "id\na\nb\n");
+        succeeded(CommandRun.of(("run " + embedded).split(" ")));
+        try (TestBroker broker = start(data)) {
+            succeeded(broker.run("users --add alice --save " + alice + asAdmin));
+            succeeded(broker.run(
+                    "acls --allow alice --all --topic shop-* --group shop-* --transactional-id shop-*" + asAdmin));
+            String move = "move " + embedded + " --execute --to " + broker.bootstrap();
+
+            assertThat(CommandRun.of(move.split(" ")).err()).contains("requires TLS", "--to-config");
+            String[] asAlice = (move + " --to-config " + alice).split(" ");
+            assertThat(CommandRun.of(asAlice).err()).contains("topic orders").containsIgnoringCase("authoriz");
+            succeeded(broker.run("acls --allow alice --all --topic orders" + asAdmin));
+            succeeded(CommandRun.of(asAlice));
+
+            Files.writeString(input, "id\na\nb\nc\n");
+            succeeded(broker.run("run " + file + " --command-config " + alice));
+        }
+        try (Stream<Path> files = Files.list(directory.resolve("out"))) {
+            List<String> lines = new ArrayList<>();
+            for (Path each : files.filter(it -> it.getFileName().toString().startsWith("orders-"))
+                    .toList()) {
+                lines.addAll(Files.readAllLines(each));
+            }
+            assertThat(lines).hasSize(3).doesNotHaveDuplicates();
         }
     }
 

@@ -304,7 +304,7 @@ public final class Pipeline implements AutoCloseable {
      * build the pipeline with that connection; the present log is refused. Call it before the start or after {@link #close}, when
      * the producers have stopped. It can be repeated, also after a failure.
      *
-     * @param cluster stays open. The pipeline's settings of Kafka's clients apply unless the connection has its own
+     * @param cluster stays open. Its settings include the credentials, and may include {@code replication.factor}
      * @throws PipelineException if a part or a producer is running, or the cluster has a topic or a group with one of the names
      */
     public ResetReport moveTo(LogConnection cluster) {

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.command;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.move.MoveOperation;
+import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.PropertiesFile;
 import io.splashdam.shell.Terminal;
@@ -34,9 +35,14 @@ public final class MoveCommand extends PipelineCommand {
     @Option(
             names = "--to-config",
             paramLabel = "FILE",
-            description = "A client.properties with the TLS settings and credentials for that cluster"
-                    + " (default: the client settings of the pipeline).")
+            description = "A client.properties with the TLS settings and credentials for that cluster.")
     private @Nullable Path clientFile;
+
+    @Option(
+            names = "--replication-factor",
+            paramLabel = "N",
+            description = "The replicas of each topic that declares none (default: that of the cluster).")
+    private @Nullable Short replicationFactor;
 
     @Option(
             names = "--topic",
@@ -61,13 +67,13 @@ public final class MoveCommand extends PipelineCommand {
                 terminal,
                 origin,
                 "--to kafka:9092",
-                "--to kafka:9093 --to-config client.properties --set replication.factor=3 --execute");
+                "--to kafka:9093 --to-config client.properties --replication-factor 3 --execute");
     }
 
     @Override
     void execute() {
         PipelineDefinition definition = define(maintenance.log(), Map.of());
-        ResetReport report = maintenance.onCluster(destination(definition), cluster -> {
+        ResetReport report = maintenance.onCluster(destination(), cluster -> {
             var operation =
                     new MoveOperation(cluster, new TreeSet<>(topics), new TreeSet<>(skippedGroups), !isExecuted);
             return maintenance.onPipeline(terminal, operation, definition);
@@ -79,11 +85,22 @@ public final class MoveCommand extends PipelineCommand {
         }
     }
 
-    private ConnectOptions destination(PipelineDefinition definition) {
-        Map<String, String> settings = new TreeMap<>(definition.clientSettings());
+    private ConnectOptions destination() {
+        Map<String, String> settings = new TreeMap<>();
         if (clientFile != null) {
             settings.putAll(PropertiesFile.read(clientFile, "check --to-config"));
         }
-        return ConnectOptions.to(address, settings).withoutStoredSettings();
+        if (replicationFactor != null) {
+            settings.put("replication.factor", replicationFactor.toString());
+        }
+        var options = ConnectOptions.to(address, settings).withoutStoredSettings();
+        try {
+            options.requireListener();
+        } catch (CommandFailure e) {
+            // The usual remedies name the options of the old log.
+            String cause = String.valueOf(e.getMessage()).replaceFirst("; [^;]*$", "");
+            throw new CommandFailure(e.exitCode(), cause, "check --to and --to-config");
+        }
+        return options;
     }
 }

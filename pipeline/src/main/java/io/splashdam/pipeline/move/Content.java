@@ -10,7 +10,7 @@ final class Content {
     long oldestUnreadMs = Long.MAX_VALUE;
     long newestMs;
 
-    /** @param isUnread true if a part of the pipeline has yet to process the record */
+    /** @param isUnread true if a group has yet to read the record */
     void add(Row record, boolean isUnread) {
         records++;
         largestBytes = Math.max(largestBytes, PartitionWriter.bytesOf(record));

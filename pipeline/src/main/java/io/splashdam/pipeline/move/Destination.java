@@ -7,6 +7,7 @@ import io.splashdam.pipeline.records.RecordType;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Journal;
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
@@ -22,6 +25,9 @@ import java.util.stream.Collectors;
  * repetition can tell its own topics and groups from those of others. Used by one thread.
  */
 final class Destination {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private final Cluster cluster;
     private final LogClient log;
     private final PipelineRecords records;
@@ -112,6 +118,7 @@ final class Destination {
         if (isTaken(name)) {
             throw refusal(List.of("topic " + name), List.of());
         }
+        Arrival.Topic deleted = arrival.topics().getOrDefault(name, new Arrival.Topic("", firstId));
         store(arrival.with(name, new Arrival.Topic("", firstId)));
         Map<String, String> own = new TreeMap<>(copy.settings().own());
         // The topic of the records has the number of replicas that the pipeline gives its new topics.
@@ -121,12 +128,24 @@ final class Destination {
         own.keySet().retainAll(log.topicSettings(records.topic()).keySet());
         int replicas = declaredReplicas == null ? model.replicationFactor() : Integer.parseInt(declaredReplicas);
         cluster.create(name, new Journal.Topic(copy.partitionCount(), replicas, own));
-        String id = log.topicId(name);
+        String id = awaitId(name, deleted.id());
         store(arrival.with(name, new Arrival.Topic(id, firstId)));
         copy.settings()
                 .missingIn(log.topicSettings(name))
                 .forEach((key, value) -> log.setTopicSetting(name, key, value));
         return id;
+    }
+
+    /** Some brokers of a cluster learn of a new topic later than others. */
+    private String awaitId(String topic, String deletedId) {
+        for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TIMEOUT_NS; ) {
+            String id = log.topicId(topic);
+            if (!id.isEmpty() && !id.equals(deletedId)) {
+                return id;
+            }
+            LockSupport.parkNanos(CHECK_INTERVAL_NS);
+        }
+        throw LogAccessFailure.timeout("the new cluster does not report the id of topic " + topic, null);
     }
 
     /** Returns the number of replicas that topics get, unless the pipeline declares one for them. Called after {@link #begin}. */

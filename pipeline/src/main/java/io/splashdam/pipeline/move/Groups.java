@@ -121,8 +121,13 @@ final class Groups {
                 .anyMatch(partition -> partition.topic().equals(topic));
     }
 
-    /** Returns the lowest offset at which a part of the pipeline continues, or {@link Long#MAX_VALUE}. */
+    /** Returns the lowest offset at which a group continues, or {@link Long#MAX_VALUE}. */
     long firstUnread(TopicPartition partition) {
+        return lowestOffset(partition, any -> true);
+    }
+
+    /** Returns the same for the parts of the pipeline. */
+    long firstUnreadByParts(TopicPartition partition) {
         return lowestOffset(partition, Group::isPart);
     }
 

@@ -153,7 +153,7 @@ final class Move {
             if (inventory.ownerOf(copy.name()).isPresent() && !groups.readTopic(copy.name())) {
                 copy.count();
             } else {
-                copy.place(hasRewindableReturns(copy) ? any -> 0 : groups::firstUnread);
+                copy.place(hasRewindableReturns(copy) ? any -> 0 : groups::firstUnreadByParts, groups::firstUnread);
             }
             copy.plan(report, System.currentTimeMillis());
         }

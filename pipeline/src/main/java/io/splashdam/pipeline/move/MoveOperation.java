@@ -22,6 +22,9 @@ public record MoveOperation(LogConnection cluster, Set<String> topics, Set<Strin
         PipelineDefinition definition =
                 Objects.requireNonNull(request.definition(), "Expected a pipeline, but got only an id");
         Map<String, Object> settings = new HashMap<>(definition.clientSettings());
+        // The credentials are those of the old cluster. Interceptors apply to both, because they may encrypt the
+        // records.
+        settings.keySet().removeIf(key -> key.matches("(.*\\.)?(security|sasl|ssl)\\..*"));
         // A consumer waits for its last fetch when it is closed.
         settings.put("fetch.max.wait.ms", 10);
         try (LogClient log = cluster.unwrap(LogClient.class).withSettings(settings)) {

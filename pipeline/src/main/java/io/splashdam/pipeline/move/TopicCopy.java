@@ -99,14 +99,19 @@ final class TopicCopy {
         scan((number, offset, record) -> content.add(record, false));
     }
 
-    /** Reads a topic, and decides which offsets its records get. */
-    void place(ToLongFunction<TopicPartition> firstUnread) {
+    /**
+     * Reads a topic, and decides which offsets its records get.
+     *
+     * @param firstKept returns the offset from which all offsets of a partition must stay as they are
+     * @param firstUnread returns the offset from which some group needs the records
+     */
+    void place(ToLongFunction<TopicPartition> firstKept, ToLongFunction<TopicPartition> firstUnread) {
         long[] unread = new long[ends.size()];
         for (int number = 0; number < ends.size(); number++) {
             var partition = new TopicPartition(name, number);
             unread[number] = firstUnread.applyAsLong(partition);
-            placements.add(
-                    new Placement(source.logClient().beginningOffset(partition), unread[number], ends.get(number)));
+            long beginning = source.logClient().beginningOffset(partition);
+            placements.add(new Placement(beginning, firstKept.applyAsLong(partition), ends.get(number)));
         }
         var finder = new PositionHeader.Writers();
         scan((number, offset, record) -> {
@@ -156,10 +161,10 @@ final class TopicCopy {
         if (declared.containsKey(RETENTION_MS) && hasOldUnread) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,
-                    risk + ", and some are unread; let the pipeline process them first, or declare " + unlimited);
+                    risk + ", and some are unread; let its readers process them first, or declare " + unlimited);
         } else if (declared.containsKey(RETENTION_MS)) {
             report.note(risk + ". To keep them, declare " + unlimited);
-        } else if (hasOldUnread || (isWhole && !placements.isEmpty())) {
+        } else if (hasOldUnread || isWhole) {
             long retentionMs = settings.retentionMs() + nowMs - content.oldestMs;
             settings = settings.with(Map.of(RETENTION_MS, String.valueOf(retentionMs)));
             report.note(risk + ". Its copy gets " + RETENTION_MS + "=" + retentionMs);

@@ -42,7 +42,7 @@ class MoveToClusterIT extends ClusterFixture {
             runNights(2, moving, staying);
             moving.runNightWithLostResponse();
             staying.runNight();
-            String move = "move --execute --set replication.factor=3 --to " + cluster.bootstrap();
+            String move = "move --execute --replication-factor 3 --to " + cluster.bootstrap();
 
             for (int round = 0; round < ROUNDS; round++) {
                 kill(moving.arguments(move));
@@ -55,7 +55,7 @@ class MoveToClusterIT extends ClusterFixture {
             runNights(2, moving, staying);
             assertThat(moving.results()).isEqualTo(staying.results());
             int repeated = moving.repeatedRequests();
-            moving.execute("recalculate --all", 0);
+            moving.execute("recalculate --all --set topic.message.timestamp.before.max.ms=" + Long.MAX_VALUE, 0);
             staying.execute("recalculate --all", 0);
             assertThat(moving.results()).isEqualTo(staying.results());
             assertThat(moving.repeatedRequests()).isEqualTo(repeated);
