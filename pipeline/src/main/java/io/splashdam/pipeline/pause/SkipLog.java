@@ -27,6 +27,7 @@ public record SkipLog(LogClient logClient, PipelineRecords records) {
     private static final RecordType<Skip> SKIP = RecordType.of("skip", Skip.class);
 
     private static final Pattern LINE_NUMBER = Pattern.compile(" (line|row) \\d+(?=$| \\(checksum \\w{2,}\\)$)");
+
     /** Matches the {@link #name} of a record that is known by its position. */
     private static final Pattern POSITION =
             Pattern.compile("[^/]+/[-0-9a-f]{36}/topic (\\S+), partition (\\d+), offset (\\d+).*");
@@ -34,10 +35,10 @@ public record SkipLog(LogClient logClient, PipelineRecords records) {
     private static final int MAX_ERROR_CHARS = 500;
 
     /** Stores a decision, after it has created the topic for the dead letter. */
-    void allow(SupervisedPart part, FailedRecord record, String error) {
-        createTopic(part);
+    void allow(String part, String deadLetterTopic, FailedRecord record, String error) {
+        createTopic(deadLetterTopic);
         String shown = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS));
-        records.put(SKIP, name(part, record), new Skip(part.name(), shown));
+        records.put(SKIP, name(part, record), new Skip(part, shown));
     }
 
     List<Skip> all() {
@@ -46,16 +47,11 @@ public record SkipLog(LogClient logClient, PipelineRecords records) {
 
     /** Returns true if there is a decision for the record. The topic for the dead letter then exists. */
     boolean allows(SupervisedPart part, FailedRecord record) {
-        boolean isAllowed = records.get(SKIP, name(part, record)).isPresent();
+        boolean isAllowed = records.get(SKIP, name(part.name(), record)).isPresent();
         if (isAllowed) {
-            createTopic(part);
+            createTopic(part.deadLetterTopic());
         }
         return isAllowed;
-    }
-
-    /** Returns a number that changes with each decision. It is much cheaper than {@link #allows}. */
-    long version() {
-        return records.version(SKIP);
     }
 
     /** Lets the decisions apply to the same records in copies of their topics. */
@@ -78,19 +74,19 @@ public record SkipLog(LogClient logClient, PipelineRecords records) {
         return name.substring(0, position.start(3)) + offset + name.substring(position.end(3));
     }
 
-    private void createTopic(SupervisedPart part) {
-        logClient.createTopicIfAbsent(part.deadLetterTopic(), 1, LogClient.forEventTimes(Map.of()));
+    private void createTopic(String deadLetterTopic) {
+        logClient.createTopicIfAbsent(deadLetterTopic, 1, LogClient.forEventTimes(Map.of()));
     }
 
     /**
      * Names a line of a file by the file and its content, because an edit moves the other lines, and a recalculation gives them new
      * offsets. Any other record is named by its position. A topic that has been created again has other records at the same offsets.
      */
-    private String name(SupervisedPart part, FailedRecord record) {
+    private String name(String part, FailedRecord record) {
         if (record.topic().isEmpty()) {
-            return part.name() + "/" + withoutLineNumber(record.toString());
+            return part + "/" + withoutLineNumber(record.toString());
         }
-        return part.name() + "/" + line(record).orElseGet(() -> logClient.topicId(record.topic()) + "/" + record);
+        return part + "/" + line(record).orElseGet(() -> logClient.topicId(record.topic()) + "/" + record);
     }
 
     /** Reads a record from its topic, and returns its name if it is a line of a file. */
