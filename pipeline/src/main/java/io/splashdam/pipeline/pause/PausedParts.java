@@ -97,6 +97,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         String topic = deadLetterTopic(connector.deadLetterTopic());
         connectors.put(
                 connector.name(), new SupervisedPart.Connector(connector.toString(), topic, connector.name(), runner));
+        runner.failures().setSupervisor(this);
     }
 
     private String deadLetterTopic(@Nullable String own) {

@@ -7,10 +7,10 @@ import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.provenance.Reason;
 import io.splashdam.pipeline.records.Snapshot;
-import io.splashdam.pipeline.reread.TopicRewrite;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.ResetOperation;
 import io.splashdam.pipeline.reset.Stopped;
+import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.task.SinkProgress;
 import io.splashdam.pipeline.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogClient;
@@ -40,7 +40,7 @@ final class Recalculator {
         }
     }
 
-    static void execute(RecalculationPlan plan, TopicRewrite.Wait wait) throws InterruptedException {
+    static void execute(RecalculationPlan plan, PipelineInstance instance) throws InterruptedException {
         Review review = plan.review;
         Request request = review.request;
         markAsUnfinished(plan);
@@ -58,7 +58,7 @@ final class Recalculator {
                 .forEach(sink -> startOver(sink, plan.emptied(), request));
         if (!plan.rewritten().isEmpty()) {
             // The sources write their dead letters meanwhile, and the applications need the new beginnings afterwards.
-            rewriteInputs(plan, wait);
+            rewriteInputs(plan, instance);
             ResetOperation.ofRecalculation(applications, Set.of()).run(request);
         }
         for (Part source : plan.parts()) {
@@ -94,13 +94,13 @@ final class Recalculator {
                         .toList());
     }
 
-    private static void rewriteInputs(RecalculationPlan plan, TopicRewrite.Wait wait) throws InterruptedException {
+    private static void rewriteInputs(RecalculationPlan plan, PipelineInstance instance) throws InterruptedException {
 
         try (Stopped stopped = new Stopped(plan.review.request, plan.parts())) {
             stopped.fence();
         }
         for (String topic : plan.rewritten()) {
-            plan.rereads().rewrite(topic, wait);
+            plan.rereads().rewrite(topic, instance);
         }
         // The offsets of a sink that continues precede the new beginnings, which would look like a loss.
         plan.parts().stream()

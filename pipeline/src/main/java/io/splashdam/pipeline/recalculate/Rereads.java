@@ -5,6 +5,7 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reread.OriginComparison;
 import io.splashdam.pipeline.reread.TopicRewrite;
+import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.runtime.RowTimes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -78,13 +79,13 @@ final class Rereads {
         return comparison == null ? review.input(source).orElseThrow().input() : comparison.describe();
     }
 
-    void rewrite(String topic, TopicRewrite.Wait wait) throws InterruptedException {
+    void rewrite(String topic, PipelineInstance instance) throws InterruptedException {
         new TopicRewrite(
                         review.topic(topic),
                         comparisonsOf(topic),
                         RowTimes.ofFirstRows(review.inputKinds, topic),
                         new TopicBookmarks(review, topic))
-                .run(wait);
+                .run(instance);
     }
 
     private List<OriginComparison> comparisonsOf(String topic) {

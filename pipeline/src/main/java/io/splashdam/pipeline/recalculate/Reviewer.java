@@ -183,7 +183,7 @@ final class Reviewer implements AutoCloseable {
             return new Recalculation(described.differences(), described.steps(), undelivered);
         }
         log.info("Pipeline {} recalculates {}", instance.definition().id(), described.parts());
-        Recalculator.execute(plan, isDone -> instance.await(isDone::getAsBoolean));
+        Recalculator.execute(plan, instance);
         return described;
     }
 

@@ -7,6 +7,7 @@ import io.splashdam.pipeline.definition.ConnectorDefinition;
 import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.reread.RewriteProgress.Before;
 import io.splashdam.pipeline.reread.RewriteProgress.Step;
+import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.task.ConnectRunner;
 import io.splashdam.pipeline.task.ConnectorHold;
 import io.splashdam.pipeline.task.SourceOffsets;
@@ -21,7 +22,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -56,11 +56,6 @@ public final class TopicRewrite {
     private final List<Header> rowMarks;
     private final Bookmarks bookmarks;
 
-    /** Waits for a condition, and throws if the pipeline has been stopped. */
-    public interface Wait {
-        void until(BooleanSupplier isDone) throws InterruptedException;
-    }
-
     /** Decides about a record of the history. It is called once for each, in the order of each partition. */
     private interface Selection {
 
@@ -78,8 +73,12 @@ public final class TopicRewrite {
         this.bookmarks = bookmarks;
     }
 
-    /** Rewrites the topic. Its readers and sources must be stopped. */
-    public void run(Wait wait) throws InterruptedException {
+    /**
+     * Rewrites the topic. Its readers and sources must be stopped.
+     *
+     * @param instance has not started. Its skips apply to the new reading, and a request to stop it ends the rewrite
+     */
+    public void run(PipelineInstance instance) throws InterruptedException {
         log.info("Topic {} keeps its history, while its sources read their input again", topic.name());
         try (OutputTransaction transaction = logClient.transaction(topic.pipelineId(), "rewrite")) {
             transaction.open();
@@ -88,7 +87,7 @@ public final class TopicRewrite {
                     .orElseGet(() -> beginning(List.of()));
             SameRecords same = sources.size() == 1 ? sources.get(0).sameRecords() : SameRecords.EQUAL;
             progress = mark(store(progress.comparing(same).copying(Step.MARK, ends())), transaction);
-            readSources(wait);
+            readSources(instance);
             switchOver(merge(store(progress.copying(Step.COPY_FIRST, ends())), transaction));
         }
     }
@@ -128,13 +127,14 @@ public final class TopicRewrite {
         return store(progress.afterCopy(Step.READ));
     }
 
-    private void readSources(Wait wait) throws InterruptedException {
+    private void readSources(PipelineInstance instance) throws InterruptedException {
         try (ConnectRunner runner = new ConnectRunner(topic.pipelineId(), logClient)) {
             runner.failures().leaveToCaller();
             ConnectorHold hold = runner.hold();
             hold.hold();
             for (OriginComparison each : sources) {
                 ConnectorDefinition source = each.source().once();
+                instance.paused().add(source, runner);
                 SourceOffsets.restart(topic.records(), source.name(), each.offsets(), false);
                 runner.source(
                         source.name(),
@@ -147,7 +147,7 @@ public final class TopicRewrite {
                 }
             }
             hold.release();
-            wait.until(() -> {
+            instance.await(() -> {
                 PipelineException failure = runner.failure();
                 if (failure != null) {
                     throw failure;

@@ -233,7 +233,6 @@ public final class PipelineInstance implements AutoCloseable {
             paused.add(parts.applications().get(i), apps.get(i).supervision());
         }
         parts.connectors().forEach(connector -> paused.add(connector, connectors));
-        connectors.failures().setSupervisor(paused);
         connectors.sites().show(paused);
     }
 

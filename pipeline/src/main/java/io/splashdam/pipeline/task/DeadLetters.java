@@ -52,14 +52,16 @@ final class DeadLetters {
     /**
      * Handles input of a source that cannot be parsed, or that its topic refuses.
      *
+     * @param earlier keeps a record that a user has skipped from getting a letter at each reading
      * @throws BadRecordException if bad records stop the connector
      */
-    void reject(Outputs outputs, String place, SourceRecord record, String reason) {
+    void reject(Outputs outputs, String place, SourceRecord record, String reason, EarlierLetters earlier) {
         List<Header> headers = new ArrayList<>(record.headers());
         headers.remove(LineHeader.findAny(headers));
         describe(headers, "SOURCE_POLL", place, reason);
-        String topic = topicOf(FailedRecord.at(place, record.value()), place, reason);
-        if (topic != null) {
+        FailedRecord failed = FailedRecord.at(place, record.value());
+        String topic = topicOf(failed, place, reason);
+        if (topic != null && (settings.skipsBadRecords() || !earlier.contains(topic, failed))) {
             write(outputs, topic, place, record.key(), record.value(), headers, record.timestampMs());
         }
     }

@@ -50,6 +50,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private final SourceOffsets offsets;
     private final SourceLoads loads;
     private final DeadLetters deadLetters;
+
+    private final EarlierLetters earlierLetters;
     private final Row row = Row.reusable();
 
     /** Null unless clients send the records. */
@@ -103,6 +105,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         this.offsets = new SourceOffsets(pipelineRecords, name);
         this.loads = new SourceLoads(applicationId, name, clock);
         this.deadLetters = new DeadLetters("source", this);
+        this.earlierLetters = new EarlierLetters(logClient, name);
         this.reception =
                 connector instanceof Receiver.Factory factory ? new Reception(factory, this, topic, logClient) : null;
         if (reception != null) {
@@ -134,6 +137,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     @Override
     void open() throws IOException {
+        earlierLetters.forget();
         clearPending();
         pipelineRecords.create();
         Map<String, String> topicConfig = new HashMap<>(settings.topicConfig());
@@ -295,7 +299,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
                 output.refusal(row.wrap(record.key(), record.value(), timestampMs, headersOf(record, loadName)));
         addPending(bytesOf(record));
         if (refusal != null) {
-            deadLetters.reject(transaction(), place.get(), record, Outputs.reasonForConnectors(refusal));
+            deadLetters.reject(
+                    transaction(), place.get(), record, Outputs.reasonForConnectors(refusal), earlierLetters);
             pendingRejected++;
             return false;
         }
@@ -368,7 +373,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     @Override
     public void reject(String sourcePartition, String place, byte[] bytes, String reason) {
-        deadLetters.reject(transaction(), place, SourceRecord.of(null, bytes), reason);
+        deadLetters.reject(transaction(), place, SourceRecord.of(null, bytes), reason, earlierLetters);
         addPending(bytes.length);
         pendingRejected++;
     }
