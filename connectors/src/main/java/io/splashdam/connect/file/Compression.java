@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Lists the compressions of text files, with the bytes with which their files begin. */
 enum Compression {
-    GZIP("1f8b08"),
-    ZSTD("28b52ffd"),
+    GZIP("1f8b08.*"),
+    /** A file of pzstd begins with a skippable frame. */
+    ZSTD("28b52ffd|5.2a4d18"),
     ZIP("504b0304");
 
     private static final int BUFFER_BYTES = 64 << 10;
 
+    /** A regular expression for the first four bytes, in hexadecimal digits. */
     private final String magic;
 
     Compression(String magic) {
@@ -39,7 +41,7 @@ enum Compression {
         }
         String hex = HexFormat.of().formatHex(head.array(), 0, head.position());
         return Arrays.stream(values())
-                .filter(each -> hex.startsWith(each.magic))
+                .filter(each -> hex.matches(each.magic))
                 .findFirst()
                 .orElse(null);
     }
@@ -52,8 +54,19 @@ enum Compression {
         };
     }
 
+    /** Thrown at the end of the first file of an intact archive. */
+    static final class SeveralFiles extends ZipException {
+        private static final long serialVersionUID = 1L;
+
+        SeveralFiles() {
+            super("has several files, but a zip archive must have exactly one file; unpack it");
+        }
+    }
+
     /** Reads the file in a zip archive, and fails at its end if another file follows. */
     private static final class OnlyFile extends ZipInputStream {
+        private static final String FILES_OF_MACOS = "__MACOSX/.*|(.*/)?\\.DS_Store";
+
         private boolean isInFile;
         private boolean hasOtherFile;
 
@@ -69,7 +82,7 @@ enum Compression {
 
         private boolean findFile() throws IOException {
             ZipEntry entry = getNextEntry();
-            while (entry != null && (entry.isDirectory() || entry.getName().startsWith("__MACOSX/"))) {
+            while (entry != null && (entry.isDirectory() || entry.getName().matches(FILES_OF_MACOS))) {
                 entry = getNextEntry();
             }
             return entry != null;
@@ -83,7 +96,7 @@ enum Compression {
                 hasOtherFile = findFile();
             }
             if (hasOtherFile) {
-                throw new ZipException("a zip archive must have exactly one file, so unpack this one");
+                throw new SeveralFiles();
             }
             return count;
         }

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the records of one open file from a position on. Owned by one thread. */
 final class RecordReader implements AutoCloseable {
     private static final int SHOWN_BYTES = 64 << 10;
+    private static final String REPLACE =
+            "; replace it with a complete copy, whose earlier lines can arrive a second time";
+
     private static final RecordFormat LINES = new TextLines(false);
 
     enum Result {
@@ -142,15 +145,26 @@ final class RecordReader implements AutoCloseable {
                 return Result.CHANGED;
             }
             TextEncoding text = encoding(isComplete);
+            Result result;
             if (text == null || !hasHeader(text, isComplete)) {
-                return buffer.isChanged() ? Result.CHANGED : Result.END;
+                result = buffer.isChanged() ? Result.CHANGED : Result.END;
+            } else {
+                result = read(text, output, sourcePartition, maxBytes, isComplete);
+                keepFingerprint();
             }
-            Result result = read(text, output, sourcePartition, maxBytes, isComplete);
+            return result == Result.END && isComplete && file.isIncomplete()
+                    ? damaged(
+                            output,
+                            sourcePartition,
+                            "ends within its compressed data, after line " + (line - 1) + REPLACE)
+                    : result;
+        } catch (Compression.SeveralFiles e) {
             keepFingerprint();
-            return result;
+            return damaged(output, sourcePartition, String.valueOf(e.getMessage()));
         } catch (ZipException e) {
             keepFingerprint();
-            return damaged(output, sourcePartition, "is damaged after line " + (line - 1) + ": " + e.getMessage());
+            return damaged(
+                    output, sourcePartition, "is damaged after line " + (line - 1) + ": " + e.getMessage() + REPLACE);
         }
     }
 
@@ -174,15 +188,14 @@ final class RecordReader implements AutoCloseable {
             }
             skipHole(text);
             if (read == 0) {
-                if (isComplete && (buffer.available() > 0 || tooLong != null)) {
+                // The last line of a truncated file may lack its end.
+                if (isComplete && !file.isIncomplete() && (buffer.available() > 0 || tooLong != null)) {
                     hand(text, buffer.filled(), output, sourcePartition);
                     if (buffer.available() > 0) {
                         continue;
                     }
                 }
-                return isComplete && file.isIncomplete()
-                        ? damaged(output, sourcePartition, "ends within its compressed data, after line " + (line - 1))
-                        : Result.END;
+                return Result.END;
             }
         }
         return Result.MORE;
@@ -194,11 +207,7 @@ final class RecordReader implements AutoCloseable {
 
     private Result damaged(SourceOutput output, String sourcePartition, String reason) {
         isDamaged = true;
-        output.reject(
-                sourcePartition,
-                file.path().toString(),
-                new byte[0],
-                reason + "; replace it with a complete copy, whose earlier lines can arrive a second time");
+        output.reject(sourcePartition, file.path().toString(), new byte[0], reason);
         return Result.END;
     }
 
@@ -278,7 +287,7 @@ final class RecordReader implements AutoCloseable {
             if (isBlank && isComplete && position < from) {
                 skipBeginning(start, from);
             }
-            if (isBlank || (end < 0 && !isComplete)) {
+            if (isBlank || (end < 0 && (!isComplete || file.isIncomplete()))) {
                 return false;
             }
             int to = end < 0 ? length : end;

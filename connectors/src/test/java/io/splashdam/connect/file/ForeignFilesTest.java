@@ -13,7 +13,9 @@ import io.splashdam.connect.format.JsonLines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -266,8 +268,9 @@ class ForeignFilesTest extends DataFilesFixture {
         List<String> lines =
                 new Random(1).longs(50_000).mapToObj(String::valueOf).toList();
         String text = lines.stream().collect(Collectors.joining("\n"));
-        byte[] bytes =
-                isZip ? zip(text, "in/", "in/a.txt", "__MACOSX/in/._a.txt") : Zstd.compress(text.getBytes(UTF_8));
+        byte[] bytes = isZip
+                ? zip(text, "in/", "in/.DS_Store", "in/a.txt", "__MACOSX/in/._a.txt")
+                : Zstd.compress(text.getBytes(UTF_8));
         Files.write(path("a"), Arrays.copyOf(bytes, bytes.length / 2));
         try (Polled source = TestSource.of(files("a")).open(out)) {
             follow(source, 60_000);
@@ -288,7 +291,31 @@ class ForeignFilesTest extends DataFilesFixture {
         run(files("*"));
 
         assertThat(out.rejected).hasSize(2);
-        assertThat(out.rejected.get(0)).contains("exactly one file");
+        assertThat(out.rejected.get(0)).contains("exactly one file").doesNotContain("damaged");
         assertThat(out.rejected.get(1)).contains("ends within its compressed data");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 100_000})
+    void aTruncatedFileIsOneErrorAndGivesNoHalfLine(int rows) throws IOException {
+        String text =
+                new Random(1).longs(rows).mapToObj(id -> id + ",whole\n").collect(Collectors.joining("", "id,x\n", ""));
+        byte[] zip = zip(text, "a.csv");
+        byte[] zstd = Zstd.compress(text.getBytes(UTF_8));
+        Files.write(path("a.zip"), Arrays.copyOf(zip, zip.length / 2));
+        Files.write(path("b.zst"), Arrays.copyOf(zstd, zstd.length / 2));
+
+        run(feed("*").as(CSV));
+
+        assertThat(out.rejected).hasSize(2).allMatch(error -> error.contains("ends within its compressed data"));
+        assertThat(topic()).allMatch(row -> row.contains("whole"));
+    }
+
+    @Test
+    void zstdMayBeginWithASkippableFrame() throws IOException {
+        Files.write(path("a"), HexFormat.of().parseHex("502a4d18" + "04000000" + "0d000000"));
+        Files.write(path("a"), Zstd.compress("one\n".getBytes(UTF_8)), StandardOpenOption.APPEND);
+
+        assertThat(run(files("a"))).containsExactly("one");
     }
 }
