@@ -49,7 +49,7 @@ final class JdbcSourceReader implements Source {
         this.time =
                 timestamp == null ? null : new SourceColumn(databaseTable.column(timestamp), databaseTable.dialect());
         this.reader = new RowReader(databaseTable);
-        this.openInserts = timestamp == null ? OpenInserts.of(databaseTable, id, source.maxRows()) : null;
+        this.openInserts = timestamp == null ? OpenInserts.of(connection, databaseTable, id, source.maxRows()) : null;
         if (time != null && time.column().hasTimeZone() && databaseTable.dialect() == Dialect.MYSQL) {
             // The position is compared with the column in the time zone of the session.
             try (Statement statement = connection.createStatement()) {

@@ -22,7 +22,8 @@ final class MysqlInserts implements OpenInserts {
     private static final Logger log = LoggerFactory.getLogger(MysqlInserts.class);
     private static final long GAP_MS = 2_000;
 
-    private final DatabaseTable table;
+    private final String name;
+    private final String table;
     private final String id;
     private final int maxRows;
 
@@ -37,20 +38,33 @@ final class MysqlInserts implements OpenInserts {
     /** The highest id at the first poll; null if the table was empty. */
     private @Nullable BigDecimal firstHighest;
 
+    /** The result of the last poll. It is ahead of the position if a query leaves out rows of the table. */
+    private @Nullable BigDecimal complete;
+
+    private boolean hasMore;
     private boolean hasPolled;
     private boolean withholdsFirstRows;
     private long polls;
 
-    MysqlInserts(DatabaseTable table, SourceColumn id, int maxRows) {
+    /**
+     * @param name the table of the source, as it is configured
+     * @param table the SQL of the table or query that is watched
+     * @param id the SQL of its incrementing column
+     */
+    MysqlInserts(String name, String table, String id, int maxRows) {
+        this.name = name;
         this.table = table;
-        this.id = id.column().quoted();
+        this.id = id;
         this.maxRows = maxRows;
     }
 
     @Override
     public @Nullable String completeUpTo(Connection connection, @Nullable String position) throws SQLException {
         BigDecimal last = position == null ? null : new BigDecimal(position);
-        String next = "SELECT " + id + " FROM " + table.sql() + " WHERE " + id
+        if (complete != null) {
+            last = last == null ? complete : complete.max(last);
+        }
+        String next = "SELECT " + id + " FROM " + table + " WHERE " + id
                 + (last == null ? " IS NOT NULL" : " > " + last.toPlainString()) + " ORDER BY 1 LIMIT " + maxRows;
         settle(connection);
         if (!hasPolled) {
@@ -60,20 +74,25 @@ final class MysqlInserts implements OpenInserts {
         List<BigDecimal> written = read(connection, "READ UNCOMMITTED", next);
         Set<BigDecimal> committed =
                 written.isEmpty() ? Set.of() : new HashSet<>(read(connection, "READ COMMITTED", next));
-        boolean isWaiting = false;
+        BigDecimal awaited = null;
         for (BigDecimal each : written) {
             if (!committed.contains(each) || mayFollowOpenInsert(each, last)) {
-                isWaiting = true;
+                awaited = each;
                 break;
             }
             last = each;
             polls = 0;
         }
-        if (isWaiting && ++polls == POLLS_BEFORE_WARNING) {
-            log.warn("{}: new rows wait for the end of a transaction that has inserted an earlier row", table.name());
-        }
-        boolean hasMore = isWaiting || written.size() == maxRows;
+        complete = last;
+        hasMore = awaited != null || written.size() == maxRows;
         withholdsFirstRows = hasMore && firstHighest != null && (last == null || last.compareTo(firstHighest) < 0);
+        if (awaited != null && !committed.contains(awaited) && ++polls == pollsBeforeWarning()) {
+            log.warn(
+                    "{}: new rows wait for the end of the open transaction that has written the row with {} = {}",
+                    name,
+                    id,
+                    awaited);
+        }
         return last == null ? null : last.toPlainString();
     }
 
@@ -82,9 +101,14 @@ final class MysqlInserts implements OpenInserts {
         return withholdsFirstRows;
     }
 
+    /** Returns true if ids may follow the result of the last {@link #completeUpTo}. */
+    boolean hasMore() {
+        return hasMore;
+    }
+
     private void settle(Connection connection) throws SQLException {
         String highest = "SELECT MAX(" + id
-                + "), TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(3)) DIV 1000 FROM " + table.sql();
+                + "), TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(3)) DIV 1000 FROM " + table;
         try (Statement select = connection.createStatement();
                 ResultSet row = select.executeQuery(highest)) {
             row.next();

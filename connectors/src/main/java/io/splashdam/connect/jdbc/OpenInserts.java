@@ -6,15 +6,32 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps a source from passing a row that an open transaction can still commit. Owned by the thread of the connector's task. */
 interface OpenInserts {
+    /** This is a minute with the default of {@code poll.interval.ms}. */
     int POLLS_BEFORE_WARNING = 600;
 
+    /** A user watches a run or a first load that waits. */
+    int POLLS_BEFORE_WARNING_AT_START = 30;
+
     /** Returns null if the open transactions cannot be observed. */
-    static @Nullable OpenInserts of(DatabaseTable table, SourceColumn id, int maxRows) {
+    static @Nullable OpenInserts of(Connection connection, DatabaseTable table, SourceColumn id, int maxRows)
+            throws SQLException {
         return switch (table.dialect()) {
             case POSTGRESQL -> table.name().contains("(") ? null : new PostgresInserts(table, id);
-            case MYSQL -> id.isNumber() ? new MysqlInserts(table, id, maxRows) : null;
+            case MYSQL -> id.isNumber() ? ofMysql(connection, table, id.column(), maxRows) : null;
             default -> null;
         };
+    }
+
+    private static OpenInserts ofMysql(Connection connection, DatabaseTable table, DatabaseColumn id, int maxRows)
+            throws SQLException {
+        return table.sql().startsWith("(")
+                ? MysqlQueryInserts.of(connection, table, id, maxRows)
+                : new MysqlInserts(table.name(), table.sql(), id.quoted(), maxRows);
+    }
+
+    /** Returns the number of polls after which a wait for a transaction is logged. */
+    default int pollsBeforeWarning() {
+        return withholdsFirstRows() ? POLLS_BEFORE_WARNING_AT_START : POLLS_BEFORE_WARNING;
     }
 
     /**

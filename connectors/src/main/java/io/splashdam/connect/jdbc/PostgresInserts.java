@@ -56,7 +56,7 @@ final class PostgresInserts implements OpenInserts {
         if (!isWaiting()) {
             complete = candidate;
             hasPassedFirstRows = true;
-        } else if (++polls == POLLS_BEFORE_WARNING) {
+        } else if (++polls == pollsBeforeWarning()) {
             log.warn(
                     "{}: new rows wait for the end of the transactions {}, which may have earlier rows",
                     table.name(),
