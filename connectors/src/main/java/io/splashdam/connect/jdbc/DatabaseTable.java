@@ -145,14 +145,40 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         return dialect == Dialect.POSTGRESQL ? Set.copyOf(names(connection, select)) : Set.of();
     }
 
-    /** Returns the columns that PostgreSQL or MySQL compute from other columns. */
+    /** Returns the columns that the database computes from other columns. */
     Set<String> generatedColumns(Connection connection) throws SQLException {
         // The column attgenerated does not exist before PostgreSQL 12.
         String select =
                 "SELECT attname FROM pg_attribute a WHERE attrelid = CAST(? AS regclass) AND to_jsonb(a) ->> 'attgenerated' <> ''";
-        return dialect == Dialect.POSTGRESQL
-                ? Set.copyOf(names(connection, select))
-                : columnsOfMysql(connection, "Extra LIKE '% GENERATED%'");
+        return switch (dialect) {
+            case POSTGRESQL -> Set.copyOf(names(connection, select));
+            case SQLITE -> Set.copyOf(names(connection, "SELECT name FROM pragma_table_xinfo(?) WHERE hidden > 1"));
+            case H2 ->
+                Set.copyOf(
+                        names(
+                                connection,
+                                "SELECT column_name FROM information_schema.columns"
+                                        + " WHERE table_schema = CURRENT_SCHEMA AND table_name = ? AND is_generated = 'ALWAYS'"));
+            default -> columnsOfMysql(connection, "Extra LIKE '% GENERATED%'");
+        };
+    }
+
+    /** Returns the columns that MySQL sets to the time of each update. */
+    Set<String> timesOfChange(Connection connection) throws SQLException {
+        return columnsOfMysql(connection, "Extra LIKE '%on update%'");
+    }
+
+    /** Returns the columns of MySQL that treat some different texts as equal. Most binary collations ignore spaces at the end. */
+    Set<String> inexactTextColumns(Connection connection) throws SQLException {
+        return columnsOfMysql(
+                connection, "Type REGEXP '^[a-z]*(char|text)' AND `Collation` NOT REGEXP '(nopad|0900)_bin$'");
+    }
+
+    /** Returns the columns of SQLite that have the collation {@code NOCASE} in a unique index. */
+    Set<String> columnsWithoutCase(Connection connection) throws SQLException {
+        String select = "SELECT c.name FROM pragma_index_list(?) i, pragma_index_xinfo(i.name) c"
+                + " WHERE i.\"unique\" AND c.key AND c.name IS NOT NULL AND UPPER(c.coll) = 'NOCASE'";
+        return dialect == Dialect.SQLITE ? Set.copyOf(names(connection, select)) : Set.of();
     }
 
     /** Returns the columns of MySQL that an insert may omit without failing, and without using up a value of a counter. */
@@ -166,7 +192,7 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         Set<String> names = new HashSet<>();
         if (dialect == Dialect.MYSQL) {
             try (Statement statement = connection.createStatement();
-                    ResultSet found = statement.executeQuery("SHOW COLUMNS FROM " + sql + " WHERE " + condition)) {
+                    ResultSet found = statement.executeQuery("SHOW FULL COLUMNS FROM " + sql + " WHERE " + condition)) {
                 while (found.next()) {
                     names.add(found.getString("Field"));
                 }
@@ -252,11 +278,11 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         return false;
     }
 
-    /** Runs a query of PostgreSQL's catalog, whose parameter is this table. */
+    /** Runs a query of the catalog, whose parameter is this table. */
     private List<String> names(Connection connection, String select) throws SQLException {
         List<String> names = new ArrayList<>();
         try (PreparedStatement statement = connection.prepareStatement(select)) {
-            statement.setString(1, sql);
+            statement.setString(1, dialect == Dialect.POSTGRESQL ? sql : unquotedName(connection));
             try (ResultSet found = statement.executeQuery()) {
                 while (found.next()) {
                     names.add(found.getString(1));
@@ -264,6 +290,13 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
             }
         }
         return names;
+    }
+
+    private String unquotedName(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet none = statement.executeQuery("SELECT * FROM " + sql + " WHERE 1 = 0")) {
+            return none.getMetaData().getTableName(1);
+        }
     }
 
     List<String> columnNames() {

@@ -28,6 +28,8 @@ final class DirectReplacement implements ReplacingSink, RowSink {
     /** Null until the transaction has begun. A sink that only waits holds no lock. */
     private @Nullable TableOwnership ownership;
 
+    private KeptColumns kept;
+
     private boolean hasWrittenRows;
 
     DirectReplacement(TableReplacement replacement) throws IOException, SQLException {
@@ -35,6 +37,8 @@ final class DirectReplacement implements ReplacingSink, RowSink {
         this.sink = replacement.sink;
         this.session = replacement.session;
         this.table = findTable();
+        this.kept = new KeptColumns(session, table);
+        session.commit();
     }
 
     private SinkTable findTable() throws IOException, SQLException {
@@ -57,6 +61,7 @@ final class DirectReplacement implements ReplacingSink, RowSink {
         }
         try {
             List<RowChange> changes = changes(records);
+            kept.addWritten(table.columnsOf(changes));
             begin();
             // PostgreSQL reads all versions of a row that the open transaction has written, at each change of that row.
             writeAll(table.withoutOverwritten(changes));
@@ -101,18 +106,23 @@ final class DirectReplacement implements ReplacingSink, RowSink {
             throw new RetriableFailure(sink.system() + " has got a new column, so its replacement begins again", null);
         }
         table = findTable();
+        kept = new KeptColumns(session, table);
     }
 
     private TableOwnership begin() throws IOException, SQLException {
         if (ownership == null) {
             session.holdLock();
             TableOwnership checked = replacement.expectOwn();
+            kept.addWritten(table.columnsOf(replacement.request.fieldTypes().keySet()));
+            kept.addWritten(
+                    table.found().columns().stream().filter(checked::hasCreated).toList());
+            kept.prepare();
             replacement.offsets.expectNotTakenOver();
             if (table.found().dialect() == Dialect.POSTGRESQL) {
                 // At the commit, a violation could no longer be attributed to its record.
                 session.execute("SET CONSTRAINTS ALL IMMEDIATE");
             }
-            session.execute("DELETE FROM " + table.found().sql());
+            kept.removeOldRows();
             ownership = checked;
         }
         return ownership;
@@ -135,6 +145,7 @@ final class DirectReplacement implements ReplacingSink, RowSink {
     public void publish(Map<TopicPartition, Long> nextOffsets) throws IOException {
         try {
             TableOwnership checked = begin();
+            kept.restore();
             replacement.commit(checked, checked.marker(), nextOffsets);
         } catch (SQLException e) {
             throw replacement.failure(e);

@@ -20,10 +20,12 @@ final class MysqlWriter {
 
     private final Connection connection;
     private final List<SinkColumn> columns;
+    private final SimilarKeys similar;
 
-    MysqlWriter(Connection connection, List<SinkColumn> columns) {
+    MysqlWriter(Connection connection, List<SinkColumn> columns, SimilarKeys similar) {
         this.connection = connection;
         this.columns = columns;
+        this.similar = similar;
     }
 
     /** Applies changes in their order. All of them must have this statement. */
@@ -37,12 +39,12 @@ final class MysqlWriter {
         } else if (hasInstants) {
             execute("SET @splashdam_time_zone = @@time_zone, time_zone = '+00:00'");
             try {
-                writeParts(statement, changes);
+                similar.guard(changes, () -> writeParts(statement, changes));
             } finally {
                 execute("SET time_zone = @splashdam_time_zone");
             }
         } else {
-            writeParts(statement, changes);
+            similar.guard(changes, () -> writeParts(statement, changes));
         }
     }
 

@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +59,11 @@ final class SinkTable {
         this.columnCount = table.columns().size();
         this.statements = new SinkStatements(table, layout, connection);
         this.writer = new TableWriter(
-                connection, layout.columns(), RowKeys.of(connection, table, layout.columns(), layout.keys()), table);
+                connection,
+                layout.columns(),
+                RowKeys.of(connection, table, layout.columns(), layout.keys()),
+                table,
+                new SimilarKeys(connection, table, layout));
         this.isIdempotent = layout.isKeyGiven() || (!layout.keys().isEmpty() && !table.canGenerateKey(connection));
     }
 
@@ -71,9 +77,7 @@ final class SinkTable {
 
     /** The other databases refuse the statement for such a key, but MySQL would insert each row. */
     private void expectUniqueKey(Connection connection) throws IOException, SQLException {
-        List<DatabaseColumn> keys = layout.keys().stream()
-                .map(index -> layout.columns().get(index).column())
-                .toList();
+        List<DatabaseColumn> keys = keyColumns();
         if (!found.hasUniqueIndex(
                 connection, keys.stream().map(DatabaseColumn::name).collect(Collectors.toSet()))) {
             throw new IOException("key.columns=" + String.join(",", sink.keyColumns()) + ": table " + sink.table()
@@ -97,6 +101,28 @@ final class SinkTable {
 
     List<String> keyFields() {
         return layout.keys().stream().map(layout.fields()::get).toList();
+    }
+
+    List<DatabaseColumn> keyColumns() {
+        return columns(layout.keys().stream());
+    }
+
+    /** Returns the columns that some changes write. */
+    List<DatabaseColumn> columnsOf(List<RowChange> changes) {
+        return columns(changes.stream()
+                .map(RowChange::statement)
+                .flatMap(statement -> statement.parameters().stream())
+                .distinct());
+    }
+
+    /** Returns the columns that the settings or the fields of a class give to the sink. */
+    List<DatabaseColumn> columnsOf(Set<String> classFields) {
+        Collection<String> names = sink.columns().isEmpty() ? classFields : sink.columns();
+        return columns(names.stream().map(fields::index).filter(index -> index >= 0));
+    }
+
+    private List<DatabaseColumn> columns(Stream<Integer> indexes) {
+        return indexes.map(index -> layout.columns().get(index).column()).toList();
     }
 
     /** Implements {@link RowSink#rowFields}. */

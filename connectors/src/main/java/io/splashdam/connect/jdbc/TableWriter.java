@@ -20,15 +20,18 @@ final class TableWriter {
     private final Connection connection;
     private final List<SinkColumn> columns;
     private final RowKeys keys;
+    private final SimilarKeys similar;
     private final PostgresCopy copy;
     private final @Nullable MysqlWriter mysql;
 
-    TableWriter(Connection connection, List<SinkColumn> columns, RowKeys keys, DatabaseTable table) {
+    TableWriter(
+            Connection connection, List<SinkColumn> columns, RowKeys keys, DatabaseTable table, SimilarKeys similar) {
         this.connection = connection;
         this.columns = List.copyOf(columns);
         this.keys = keys;
+        this.similar = similar;
         this.copy = new PostgresCopy(connection, table);
-        this.mysql = table.dialect() == Dialect.MYSQL ? new MysqlWriter(connection, this.columns) : null;
+        this.mysql = table.dialect() == Dialect.MYSQL ? new MysqlWriter(connection, this.columns, similar) : null;
     }
 
     /**
@@ -75,8 +78,12 @@ final class TableWriter {
     private void writeBatch(RowStatement statement, List<RowChange> changes) throws SQLException {
         if (mysql != null) {
             mysql.write(statement, changes);
-            return;
+        } else {
+            similar.guard(changes, () -> writeWithDriver(statement, changes));
         }
+    }
+
+    private void writeWithDriver(RowStatement statement, List<RowChange> changes) throws SQLException {
         String update = statement.update();
         List<RowChange> left = changes;
         if (update != null) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.TestSource;
 import io.splashdam.connect.TestSource.Polled;
+import io.splashdam.streams.LogCapture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -402,5 +403,82 @@ abstract class MysqlContract {
     @Tag("soak")
     void aKilledCopyHasEachRowOnce(@TempDir Path temp) throws Exception {
         KilledCopier.check(database.url(), temp);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "(SELECT o.id AS n, l.qty FROM orders o JOIN items l ON l.of_order = o.id) x",
+                "(SELECT id AS n FROM orders WHERE is_ready) x"
+            })
+    void aQueryWaitsForARowThatMeetsItLaterInItsTransaction(String query) throws Exception {
+        sql(
+                "CREATE TABLE orders (id INT PRIMARY KEY, is_ready BOOLEAN)",
+                "CREATE TABLE items (of_order INT, qty INT)",
+                "INSERT INTO orders VALUES (1, TRUE), (2, FALSE), (3, FALSE), (4, FALSE), (5, TRUE), (7, TRUE)",
+                "INSERT INTO items VALUES (1, 1), (5, 1), (7, 1)",
+                "BEGIN",
+                "INSERT INTO orders VALUES (6, FALSE)");
+        var source = new JdbcSource(database, query, "n", null, null, Duration.ZERO, 3);
+        CollectingOutput read = new CollectingOutput();
+        try (LogCapture log = new LogCapture();
+                Polled open = TestSource.of(source).once().open(read)) {
+            await().pollInSameThread().pollInterval(Duration.ofMillis(10)).until(() -> {
+                open.poll(read, 1000);
+                return read.keys.contains("5") && log.text().contains("the open transaction");
+            });
+            assertThat(log.text()).contains("`id` = 6");
+        }
+        assertThat(read.keys).containsExactly("1", "5");
+
+        sql("UPDATE orders SET is_ready = TRUE WHERE id = 6", "INSERT INTO items VALUES (6, 1)", "COMMIT");
+        readToEnd(source, read);
+
+        assertThat(read.keys).containsExactly("1", "5", "6", "7");
+    }
+
+    @Test
+    void aQueryWithComputedIdsIsReadWithAWarning() throws Exception {
+        sql("CREATE TABLE orders (id INT PRIMARY KEY)", "INSERT INTO orders VALUES (0), (1)");
+        CollectingOutput read = new CollectingOutput();
+        try (LogCapture log = new LogCapture()) {
+            readToEnd(JdbcSource.of(database, "(SELECT id + 1 AS n FROM orders) orders", "n"), read);
+
+            assertThat(log.text()).contains("n is not a column of one table");
+        }
+        assertThat(read.keys).containsExactly("1", "2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"VARCHAR(9)", "CHAR(9) CHARACTER SET latin1"})
+    void keysThatTheCollationMergesAreRejectedUntilItIsChanged(String type) throws Exception {
+        sql("CREATE TABLE totals (day DATE, city " + type + ", n INT, PRIMARY KEY (day, city))");
+        JdbcSink sink = JdbcSink.into(database, "totals").replacing("day", "city");
+        String[] values = {
+            "{'day':'2027-01-01','city':'Köln','n':1}",
+            "{'day':'2027-01-02','city':'KÖLN','n':2}",
+            "{'day':'2027-01-01','city':'KÖLN','n':3}",
+            "{'day':'2027-01-01','city':'Oslo ','n':4}"
+        };
+
+        var rejected = deliver(sink, values);
+
+        assertThat(rejected).containsOnlyKeys(2L);
+        assertThat(rejected.get(2L)).contains("'KÖLN' would change the row of 'Köln'", "utf8mb4_nopad_bin");
+        assertThat(rows("SELECT n FROM totals ORDER BY 1")).containsExactly("1", "2", "4");
+        sql("ALTER TABLE totals MODIFY city VARCHAR(9) COLLATE /*M! utf8mb4_nopad_bin */ /*!80017 utf8mb4_0900_bin */");
+        assertThat(deliver(sink, values[2])).isEmpty();
+        assertThat(rows("SELECT n FROM totals ORDER BY 1")).containsExactly("1", "2", "3", "4");
+    }
+
+    @Test
+    void theCheckOfACollationKeepsBatches() throws Exception {
+        sql("CREATE TABLE items (id VARCHAR(9) PRIMARY KEY, n INT)");
+        long before = statements();
+
+        deliver(JdbcSink.into(database, "items"), items(2500));
+
+        assertThat(statements() - before).isLessThan(100);
+        assertThat(rows("SELECT COUNT(*) FROM items")).containsExactly("2500");
     }
 }

@@ -357,4 +357,66 @@ class TableReplacementIT {
 
         assertThat(second.positions()).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rowsThatRemainKeepTheColumnsThatTheSinkDoesNotWrite(boolean hasClass) throws Exception {
+        String counter = switch (product) {
+            case "postgresql" -> "INT GENERATED ALWAYS AS IDENTITY";
+            case "sqlite" -> "INTEGER";
+            default -> "INT AUTO_INCREMENT";
+        };
+        sql("CREATE TABLE totals (id INT UNIQUE, n INT UNIQUE, tip INT, note VARCHAR(9) DEFAULT 'none', rid " + counter
+                + " PRIMARY KEY, twice INT GENERATED ALWAYS AS (2 * n)" + (product.equals("h2") ? ")" : " STORED)"));
+        ReplacedTable table = ReplacedTable.of(sink().owningTable());
+        table = hasClass ? table.typed("id:int", "n:int", "tip:int") : table;
+        table.write("{'id':1,'n':11,'tip':1}", "{'id':2,'n':23,'tip':1}");
+        sql("UPDATE totals SET note = 'keep'");
+
+        try (ReplacingSink sink = table.begin()) {
+            table.write(sink, "{'id':3,'n':23}", "{'id':2,'n':11}");
+            table.write(sink, "{'id':4,'n':40,'tip':2}");
+            sink.publish(Map.of(ZERO, 3L));
+        }
+
+        assertThat(Tables.rows(connection, "SELECT id, n, tip, note, twice FROM totals ORDER BY id"))
+                .containsExactly("2 11 null keep 22", "3 23 null none 46", "4 40 2 none 80");
+        assertThat(Tables.rows(connection, "SELECT rid FROM totals WHERE id = 2"))
+                .containsExactly("2");
+    }
+
+    @Test
+    void aKeyThatDiffersInCaseChangesNoOtherRowButMayReplaceIt() throws Exception {
+        assumeTrue(!product.equals("h2"));
+        String type = "VARCHAR(9)" + (isMysql() ? "" : " COLLATE NOCASE");
+        if (product.equals("postgresql")) {
+            sql("DROP EXTENSION IF EXISTS citext CASCADE", "CREATE EXTENSION citext");
+            type = "citext";
+        }
+        sql("CREATE TABLE totals (id " + type + " PRIMARY KEY, n INT)");
+        JdbcSink sink = sink().replacingByRecordKey("id").owningTable();
+
+        var rejected = Delivery.deliver(
+                sink,
+                Delivery.keyed(
+                        "North",
+                        "{\"n\":1}",
+                        "north",
+                        "{\"n\":2}",
+                        "South",
+                        "{\"n\":3}",
+                        "NORTH",
+                        null,
+                        "South",
+                        null));
+
+        assertThat(rejected).containsOnlyKeys(1L, 3L);
+        assertThat(rejected.get(1L)).contains("'north' would change the row of 'North'");
+        assertThat(rows("totals")).containsExactly("North 1");
+        ReplacedTable.of(sink().owningTable()).replace("{'id':'north','n':5}");
+        assertThat(rows("totals")).containsExactly("north 5");
+        if (product.equals("postgresql")) {
+            sql("DROP EXTENSION citext CASCADE");
+        }
+    }
 }
