@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a hold ends, operators make up for the stream time that it has postponed (ADR 123). */
+/** When a hold ends, operators make up for the stream time that it has postponed (docs/internals/order.md#holds). */
 class CatchUpAfterHoldIT {
     @TempDir
     Path temp;

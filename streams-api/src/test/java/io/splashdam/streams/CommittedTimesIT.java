@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the times that are committed with the offsets while a record is held (ADRs 123, 124 and 126). */
+/** Checks the times that are committed with the offsets while a record is held (docs/internals/order.md#holds). */
 class CommittedTimesIT {
     private Rig rig;
     private boolean isScaledOut;

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Equal keys meet in stores and joins, however their JSON was written (ADR 127). */
+/** Equal keys meet in stores and joins, however their JSON was written (docs/internals/order.md#where-keys-are). */
 @ParameterizedClass(name = "serde of the application: {0}")
 @ValueSource(booleans = {false, true})
 class EqualKeysIT {

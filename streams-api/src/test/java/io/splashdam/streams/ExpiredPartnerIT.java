@@ -35,7 +35,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A join finds the partner of a pending window, although that partner has expired. Other records for expired windows are late (ADR 124). */
+/**
+ * A join finds the partner of a pending window, although that partner has expired. Other records for expired windows are late
+ * (docs/internals/order.md#holds).
+ */
 class ExpiredPartnerIT {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final long DAY_MS = Duration.ofDays(1).toMillis();

@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Programs whose results meet their own input run with default settings, share their tasks, and are exact (ADR 139). */
+/**
+ * Programs whose results meet their own input run with default settings, share their tasks, and are exact
+ * (docs/internals/order.md#the-planner).
+ */
 class ForwardResultsIT {
     private static final int RECORDS = 180;
     private static final int ACCOUNTS = 12;

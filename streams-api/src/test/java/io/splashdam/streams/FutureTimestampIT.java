@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An isolated timestamp in the future does not move the later records of its partition (ADR 134). */
+/** An isolated timestamp in the future does not move the later records of its partition (docs/internals/order.md#the-order). */
 class FutureTimestampIT {
     private static final long MINUTE_MS = 60_000;
 

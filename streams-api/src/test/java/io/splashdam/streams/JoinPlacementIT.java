@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A repartitioned record finds its partner of a join, or the application says why it cannot (ADR 125). */
+/** A repartitioned record finds its partner of a join, or the application says why it cannot (docs/internals/order.md#where-keys-are). */
 class JoinPlacementIT {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int PARTITIONS = 3;

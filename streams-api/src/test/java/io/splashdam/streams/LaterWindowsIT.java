@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Windows behind an operator that keeps records get all its results, and close with its time (ADR 142). */
+/** Windows behind an operator that keeps records get all its results, and close with its time (docs/internals/order.md#holds). */
 class LaterWindowsIT {
     private static final long HOUR_MS = 3_600_000;
     private static final Consumed<String, String> PLAIN = Consumed.with(Serdes.String(), Serdes.String());

@@ -63,7 +63,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each key reaches the task that stores it, wherever its producers have put it (ADR 141). */
+/** Each key reaches the task that stores it, wherever its producers have put it (docs/internals/order.md#where-keys-are). */
 class PartitioningIT {
     private static final List<String> KEYS =
             IntStream.range(0, 24).mapToObj(i -> "key" + i).toList();

@@ -43,7 +43,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Regroups a backlog with interceptors, wrapped clients and partitioners, and without further settings (ADR 144). */
+/**
+ * Regroups a backlog with interceptors, wrapped clients and partitioners, and without further settings
+ * (docs/internals/order.md#exchanges).
+ */
 class PlugInsKeepTheOrderIT {
     private static final int RECORDS = 90;
     private static final int PARTITIONS = 3;

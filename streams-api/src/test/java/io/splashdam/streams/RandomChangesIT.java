@@ -189,7 +189,7 @@ class RandomChangesIT {
             if (!(change.isByCrc || hashesOtherBytes) || !change.hasForeignKeyJoin()) {
                 throw e;
             }
-            // The join would miss its partners even without a change (ADR 125).
+            // The join would miss its partners even without a change (docs/internals/order.md#where-keys-are).
             assertThat(e).hasStackTraceContaining("joins it with repartitioned records");
             if (!change.isByCrc) {
                 assertThat(e.getMessage()).containsAnyOf("of topic second" + change.seed, "different key serdes");

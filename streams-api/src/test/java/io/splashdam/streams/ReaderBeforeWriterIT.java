@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts a reader while its writer has only the commits of earlier runs (ADR 126). The writer holds the record of time 100.
- * Another producer has written the times 200 and 300, which would close the window of that record.
+ * Starts a reader while its writer has only the commits of earlier runs (docs/internals/order.md#the-order). The writer holds the
+ * record of time 100. Another producer has written the times 200 and 300, which would close the window of that record.
  */
 class ReaderBeforeWriterIT {
     private static final Object[] ORDERED = {"ordered.topics", "released"};

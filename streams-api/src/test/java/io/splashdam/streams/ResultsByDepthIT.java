@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A result does not overtake a result of the same source record that has a shorter way (ADR 138). */
+/** A result does not overtake a result of the same source record that has a shorter way (docs/internals/order.md#the-order). */
 class ResultsByDepthIT {
     private static final int REQUESTS = 180;
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A serde of the application that writes one form unites the forms of its producers (ADR 141). */
+/** A serde of the application that writes one form unites the forms of its producers (docs/internals/order.md#where-keys-are). */
 class UnstableKeysIT {
     private Rig rig;
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 
-/** Refuses to round a number to a double, because two different keys could then become one (ADR 127). */
+/** Refuses to round a number to a double, because two different keys could then become one (docs/internals/order.md#where-keys-are). */
 final class ExactDoubles extends JsonParserDelegate {
     ExactDoubles(JsonParser parser) {
         super(parser);

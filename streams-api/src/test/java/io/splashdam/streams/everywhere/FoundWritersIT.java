@@ -61,7 +61,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Separately started applications are right without settings, and do not stop each other (ADR 146). */
+/**
+ * Separately started applications are right without settings, and do not stop each other
+ * (docs/internals/order.md#separate-applications).
+ */
 @ParameterizedClass
 @EnumSource(names = {"EMBEDDED", "TCP"})
 class FoundWritersIT {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a block: the value of a record without a key, with which {@code exchange=packed} sends many rows through a
- * repartition topic (ADR 89). The broker does not look into blocks; applications and tools do.
+ * repartition topic (docs/internals/order.md#exchanges). The broker does not look into blocks; applications and tools do.
  *
  * <pre>
  *   block  "splashdam-rows" kind:1 ( row* | writer ( timed-position row )* )
@@ -51,7 +51,7 @@ public final class RowBlock {
         /** Rows whose values are null or empty, because no operator reads them. */
         ROWS_WITHOUT_VALUES(2),
 
-        /** Like {@link #ROWS}, of one task and with their positions (ADR 97). */
+        /** Like {@link #ROWS}, of one task and with their positions (docs/internals/order.md#the-order). */
         ORDERED_ROWS(6),
         ORDERED_ROWS_WITHOUT_VALUES(7);
 

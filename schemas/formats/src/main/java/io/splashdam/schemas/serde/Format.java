@@ -20,7 +20,10 @@ interface Format {
     /** Returns the argument of {@link #bind} with which a value can be written. */
     Object sourceOf(Object value);
 
-    /** Returns an equal key whose bytes do not depend on the order of its maps, unless the writer sorts them (ADR 127). */
+    /**
+     * Returns an equal key whose bytes do not depend on the order of its maps, unless the writer sorts them
+     * (docs/internals/order.md#where-keys-are).
+     */
     default Object sorted(Object key) throws IOException {
         return key;
     }

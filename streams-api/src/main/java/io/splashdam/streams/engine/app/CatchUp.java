@@ -87,8 +87,8 @@ public record CatchUp(Lifecycle app) {
         long depth = depth(resolved);
         long hops = Math.min(between.size(), depth);
         long rounds = depth == Long.MAX_VALUE ? depth : hops;
-        // Watermarks and holds pass a topic without records. Readers wait until each stage has committed them (ADR
-        // 126).
+        // Watermarks and holds pass a topic without records. Readers wait until each stage has committed them
+        // (docs/internals/order.md#the-order).
         OrderPlan order = app.started().planned().order();
         boolean isTimed = resolved.hasWatermarks() || order.isTimed();
         Function<StreamThread, CountDownLatch> follow =

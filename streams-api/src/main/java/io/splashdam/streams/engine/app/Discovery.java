@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces an application, and follows the announcements that concern it (ADR 146, ADR 191). Partition 0 of the topic has the
- * summaries. Partition 1 has their {@link Renewals}, so that the end of partition 0 moves only when an application
- * starts or changes. No failure of this topic stops the application.
+ * Announces an application, and follows the announcements that concern it (docs/internals/order.md#separate-applications, ADR
+ * 191). Partition 0 of the topic has the summaries. Partition 1 has their {@link Renewals}, so that the end of partition 0 moves
+ * only when an application starts or changes. No failure of this topic stops the application.
  *
  * <p>Thread-safe. Stream threads call {@link #hasChanged}, so the lock is not held while an announcement is written.
  */
@@ -44,7 +44,7 @@ final class Discovery {
     private static final long RENEWAL_MS = 60_000;
     private static final int TIMEOUT_MS = 3_000;
 
-    /** Readers have a lane for each writing task in each partition (ADR 143). */
+    /** Readers have a lane for each writing task in each partition (docs/internals/order.md#the-order). */
     private static final int MAX_TASKS = 128;
 
     private static final int MAX_WARNINGS = 100;

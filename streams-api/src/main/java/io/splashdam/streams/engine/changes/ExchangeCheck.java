@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Checks and carries out a change of the exchange (ADR 90). Used by one thread. */
+/** Checks and carries out a change of the exchange (docs/internals/order.md#exchanges). Used by one thread. */
 final class ExchangeCheck {
     private static final String WITHOUT_VALUES = "without.values";
 

@@ -39,7 +39,10 @@ record Placement(String storeKeys, Supplier<Keys> ofEntries, Function<String, Ke
     private static final String WITH = " with ";
     private static final String PRODUCERS = "producers of ";
 
-    /** Matches a way with a standard serde. Other serdes may write other bytes than the producers have hashed (ADR 127). */
+    /**
+     * Matches a way with a standard serde. Other serdes may write other bytes than the producers have hashed
+     * (docs/internals/order.md#where-keys-are).
+     */
     private static final Pattern COPIED_KEYS = Pattern.compile(WITH + "([a-z]+|ByteArraySerde|BytesSerde) keys$");
 
     /** What a sample shows about the partitions of keys. */

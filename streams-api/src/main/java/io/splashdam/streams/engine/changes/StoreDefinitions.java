@@ -30,7 +30,7 @@ public final class StoreDefinitions {
     /** Begins the keys of the entries for the steps that fill new stores, and for their progress. */
     public static final String FILL = "@fill/";
 
-    /** Begins the keys under which instances say what delays their tasks (ADR 143). */
+    /** Begins the keys under which instances say what delays their tasks (docs/internals/order.md#the-order). */
     public static final String DELAYS = "@delays ";
 
     private StoreDefinitions() {}

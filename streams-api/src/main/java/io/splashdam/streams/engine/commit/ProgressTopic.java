@@ -24,8 +24,8 @@ import java.util.function.Function;
 import org.apache.kafka.common.errors.InterruptException;
 
 /**
- * Keeps the progress of the writers of a partition if it does not fit into the metadata of the offset (ADR 143). The
- * record is part of the commit, and the topic is created when it is first needed.
+ * Keeps the progress of the writers of a partition if it does not fit into the metadata of the offset
+ * (docs/internals/order.md#the-order). The record is part of the commit, and the topic is created when it is first needed.
  *
  * <pre>
  *   key: TOPIC-PARTITION SLOT     value: the whole metadata     entry of the offset: 2 * hash of the value + SLOT

@@ -8,8 +8,8 @@ import io.splashdam.streams.engine.time.TimedPosition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes each row of a repartition topic as a record of its own, for clients that the application intercepts (ADR 144).
- * As for blocks, the task chooses the partition, and the producer does not.
+ * Writes each row of a repartition topic as a record of its own, for clients that the application intercepts
+ * (docs/internals/order.md#exchanges). As for blocks, the task chooses the partition, and the producer does not.
  */
 final class UnpackedTopic implements Outputs.TopicOutput {
     private final Outputs.TopicOutput topic;

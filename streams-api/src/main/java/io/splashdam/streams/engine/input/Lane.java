@@ -353,7 +353,7 @@ final class Lane implements Merge.Input {
         return position.timeMs() != beforeMs;
     }
 
-    /** Gives the next record the time of a later one if that shows it to be an outlier (ADR 134). */
+    /** Gives the next record the time of a later one if that shows it to be an outlier (docs/internals/order.md#the-order). */
     private void lookAhead() {
         hasGrown = false;
         int left = sharesInput ? Outliers.NEIGHBOURS_OF_RESULT : Outliers.NEIGHBOURS;

@@ -1,5 +1,5 @@
 /**
- * Queues the records that a thread has read, and passes them to their tasks in the order of time (ADR 97).
+ * Queues the records that a thread has read, and passes them to their tasks in the order of time (docs/internals/order.md#the-order).
  *
  * <pre>
  *   SourceBatch ─► RecordQueue ─► a Lane for each writer ─► ConnectedTasks: the earliest record ─► task

@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Looks at all tasks before the waiting ones, to find the first cause of a wait (ADR 143). Two looks are needed: a
- * healthy task has by the second look committed all the input that it had at the first. Owned by one thread.
+ * Looks at all tasks before the waiting ones, to find the first cause of a wait (docs/internals/order.md#the-order). Two looks
+ * are needed: a healthy task has by the second look committed all the input that it had at the first. Owned by one thread.
  */
 public final class WaitCauses {
     private final LogClient log;
@@ -89,7 +89,7 @@ public final class WaitCauses {
         List<Input> behind = all.stream()
                 .filter(input -> commit(input).offset() < earlier.ends.getOrDefault(input.partition, 0L))
                 .toList();
-        // After a change, readers also wait for writers without input (ADR 126).
+        // After a change, readers also wait for writers without input (docs/internals/order.md#the-order).
         List<Input> stalled = (behind.isEmpty() ? all : behind)
                 .stream()
                         .filter(input ->

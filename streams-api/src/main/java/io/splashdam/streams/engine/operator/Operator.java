@@ -32,7 +32,7 @@ public interface Operator {
     }
 
     /**
-     * Advances to a stream time that held records have postponed (ADR 123), and returns true if that has forwarded
+     * Advances to a stream time that held records have postponed (docs/internals/order.md#holds), and returns true if that has forwarded
      * records. Unlike a watermark, it must not expire entries that other users of a store still need. It is called twice
      * with each time, because the time of a shared store waits for the holds of later nodes.
      */

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Splits the sub-topologies whose records come back to them, so that results always go to later tasks (ADR 139).
+ * Splits the sub-topologies whose records come back to them, so that results always go to later tasks
+ * (docs/internals/order.md#the-planner).
  *
  * <pre>
  *   orders ─┬─► groupBy ══► count ─┐              orders ─┬─► groupBy ══► count ─┐

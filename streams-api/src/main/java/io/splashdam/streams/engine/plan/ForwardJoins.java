@@ -32,7 +32,7 @@ import org.apache.kafka.common.serialization.Serdes;
 
 /**
  * Moves the results of a foreign-key join from the tasks of its left table to new tasks, so that no records come back
- * (ADR 140).
+ * (docs/internals/order.md#the-planner).
  *
  * <pre>
  *   left ─► send ═╦═ subscriptions ═► answer, change ═ responses ═╦═► resolve ─► result

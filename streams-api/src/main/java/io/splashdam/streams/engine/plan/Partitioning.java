@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * The pass that keeps each key of the DSL's stores in the task that Kafka's default hash gives for it, over the number of
- * tasks that the stores have always had (ADR 141). An input whose records are elsewhere gets an exchange. An instance decides
- * for one {@link KeyGroup}.
+ * tasks that the stores have always had (docs/internals/order.md#where-keys-are). An input whose records are elsewhere gets an
+ * exchange. An instance decides for one {@link KeyGroup}.
  */
 final class Partitioning {
     /** Begins the entry of the layout that says where the keys of a store are. */

@@ -9,8 +9,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * Decides how an application runs (ADR 137). The start, {@code plan}, the test driver and the simulation all use it.
- * It has no side effects.
+ * Decides how an application runs (docs/internals/order.md#the-planner). The start, {@code plan}, the test driver and the
+ * simulation all use it. It has no side effects.
  *
  * <pre>
  *   topology ─► layOut ─► Draft ─► plan ─► ExecutionPlan

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 
 /**
- * Gives later tasks their own copy of a table that is used before and behind a repartitioning (ADR 139).
+ * Gives later tasks their own copy of a table that is used before and behind a repartitioning (docs/internals/order.md#the-planner).
  *
  * <pre>
  *   accounts ─► table ══════════════════► copy

@@ -4,7 +4,7 @@ import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.topology.Profile;
 
 /**
- * Describes a store that would get another number of tasks than has written it (ADR 135).
+ * Describes a store that would get another number of tasks than has written it (docs/internals/order.md#where-keys-are).
  *
  * @param hasOwnChangelog true if the entries can move to a sub-topology behind a new repartitioning
  */

@@ -50,7 +50,7 @@ final class Validation {
         }
     }
 
-    /** A packed exchange ignores the producer's partitioner. The operators of the DSL cannot tell (ADR 144). */
+    /** A packed exchange ignores the producer's partitioner. The operators of the DSL cannot tell (docs/internals/order.md#exchanges). */
     static void checkPartitioner(Draft draft, ExchangeMode exchange) {
         if (exchange != ExchangeMode.PACKED || !draft.semantics().hasOwnPartitioner()) {
             return;

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Connects a task to the committed offsets of the inputs that it gets through inserted exchanges (ADR 141). Thread-safe. */
+/**
+ * Connects a task to the committed offsets of the inputs that it gets through inserted exchanges
+ * (docs/internals/order.md#where-keys-are). Thread-safe.
+ */
 final class ReceivedInputs {
     private final Task task;
     private final List<String> topics;

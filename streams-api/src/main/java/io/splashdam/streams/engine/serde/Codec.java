@@ -67,7 +67,10 @@ public interface Codec<T> {
         return this;
     }
 
-    /** Returns the codec for keys, which writes equal objects as equal bytes (ADR 127). Each call has the same result. */
+    /**
+     * Returns the codec for keys, which writes equal objects as equal bytes (docs/internals/order.md#where-keys-are). Each call
+     * has the same result.
+     */
     default Codec<T> forKeys() {
         return this;
     }

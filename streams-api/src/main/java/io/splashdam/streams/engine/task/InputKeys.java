@@ -10,7 +10,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the keys of a topic as their producer wrote them, and as the application writes them (ADR 127).
+ * Provides the keys of a topic as their producer wrote them, and as the application writes them (docs/internals/order.md#where-keys-are).
  */
 record InputKeys(String topic, Codec<?> writer) {
     private static final int MAX_BYTES_SHOWN = 200;

@@ -27,7 +27,8 @@ import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a repartitioning sends a key to the partition in which its partners of a join are (ADR 125).
+ * Makes sure that a repartitioning sends a key to the partition in which its partners of a join are
+ * (docs/internals/order.md#where-keys-are).
  *
  * <p>A repartitioning hashes the whole key. It ignores the window if its records are joined with a windowed aggregation,
  * because windows lie in the partition of their plain key.

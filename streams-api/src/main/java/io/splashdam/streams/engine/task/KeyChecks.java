@@ -26,8 +26,8 @@ import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses each {@link PartitionCheck} of a task (ADRs 125 and 127). The inputs of a join that keep the partitioning of
- * their producers are checked against the hash of a repartitioning.
+ * Chooses each {@link PartitionCheck} of a task (docs/internals/order.md#where-keys-are). The inputs of a join that keep the
+ * partitioning of their producers are checked against the hash of a repartitioning.
  */
 final class KeyChecks {
     private final ProcessorTopology topology;

@@ -9,7 +9,7 @@ import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.kstream.Windowed;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the task that stores a key (ADR 141). Owned by one thread. */
+/** Finds the task that stores a key (docs/internals/order.md#where-keys-are). Owned by one thread. */
 public final class KeyOwner {
     private final KeyRoute.Hash hash;
     private final @Nullable Codec<?> codec;

@@ -13,7 +13,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a record will meet the other records with its key (ADRs 125 and 127). */
+/** Checks that a record will meet the other records with its key (docs/internals/order.md#where-keys-are). */
 interface PartitionCheck {
     String OTHER_PRODUCER =
             "The producer uses another partitioner or serializes keys differently, or partitions have been added. Put repartition() between"

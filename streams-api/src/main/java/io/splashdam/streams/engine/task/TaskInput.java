@@ -77,7 +77,7 @@ public final class TaskInput {
     /** False if keys and values are deserialized only when an operator needs them. */
     private final boolean isEager;
 
-    /** True if a producer may have written other bytes for a key than the serde does (ADR 127). */
+    /** True if a producer may have written other bytes for a key than the serde does (docs/internals/order.md#where-keys-are). */
     private final boolean rewritesKeys;
 
     /** Null if the records are not those of a source topic, or if another input deserializes them. */

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Connects a pipeline with the separately started applications that it has found or that may find it (ADR 146).
+ * Connects a pipeline with the separately started applications that it has found or that may find it
+ * (docs/internals/order.md#separate-applications).
  *
  * @param writers the found applications before the pipeline
  * @param outputs the topics that the pipeline announces

@@ -11,7 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Says how sub-topologies that take their records together order the results of one source record by depth (ADR 138).
+ * Says how sub-topologies that take their records together order the results of one source record by depth
+ * (docs/internals/order.md#the-order).
  *
  * <pre>
  *   even     a ─► b ─► c      each task has one level, so records can be delivered at once

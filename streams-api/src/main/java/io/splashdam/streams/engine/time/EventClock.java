@@ -38,7 +38,7 @@ public final class EventClock {
     private LongSupplier earliestResultMs = NOTHING;
     long graceMs;
 
-    /** The latest time of the operators that hold time, up to this node. Holds do not limit it (ADR 142). */
+    /** The latest time of the operators that hold time, up to this node. Holds do not limit it (docs/internals/order.md#holds). */
     long passedMs = WatermarkInput.NONE;
 
     /** How far the time may be ahead of {@link #heldBeforeMs}, because the grace period covers that. */

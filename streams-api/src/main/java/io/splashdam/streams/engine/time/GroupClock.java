@@ -192,7 +192,7 @@ public final class GroupClock {
         return false;
     }
 
-    /** With stream time, an outdated hold only postpones results, unless an earlier one has begun (ADR 142). */
+    /** With stream time, an outdated hold only postpones results, unless an earlier one has begun (docs/internals/order.md#holds). */
     private boolean maySkipAdvance() {
         boolean maySkip = !usesWatermarks
                 && upstreamFirst.size() > 1

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Says for whose held records the time of each node of an application waits (ADR 123). A node waits for its parents, and a
- * source for the sinks that write its topics. The users of a store also wait for each other's parents:
+ * Says for whose held records the time of each node of an application waits (docs/internals/order.md#holds). A node waits for its
+ * parents, and a source for the sinks that write its topics. The users of a store also wait for each other's parents:
  *
  * <pre>
  *   waits ▼  for ►   a writer   a reader

@@ -10,7 +10,7 @@ import java.util.function.LongUnaryOperator;
 /**
  * Advances the stream time of an operator that holds time and gets no records, because later windows would wait for it
  * indefinitely. It takes the time that its other tasks and the later windows had a minute ago, so a producer may lag by
- * that minute (ADR 142).
+ * that minute (docs/internals/order.md#holds).
  *
  * <p>Pure. Owned by the stream thread.
  */

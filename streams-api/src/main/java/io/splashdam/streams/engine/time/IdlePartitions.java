@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lets the idle partitions of some sources follow the watermark of all their partitions (ADR 94). An operator would
+ * Lets the idle partitions of some sources follow the watermark of all their partitions (docs/internals/order.md#holds). An operator would
  * otherwise hold the last records of an idle partition for good, and all later windows would wait for them.
  *
  * <p>The progress of partitions of other threads and instances is read from the committed offsets. Pure. Owned by

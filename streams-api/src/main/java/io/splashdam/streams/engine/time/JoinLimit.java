@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The earliest window that a join can look up in a store. The store keeps all windows from this limit on, and records for
- * earlier windows are late (ADR 124). The time of a window is its start, and that of a session is its end.
+ * earlier windows are late (docs/internals/order.md#holds). The time of a window is its start, and that of a session is its end.
  *
  * <p>The limit follows the retention of the store, but waits for the operators before the join. It is committed with the
  * offsets and never goes back. Owned by the task's thread.

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Hashes the lineage of an application: for each topic that it writes, the sources and the stores of held records before that
- * topic. A committed {@link WriterTime} covers only the records on this lineage, so it is committed with the hash (ADR 126).
+ * topic. A committed {@link WriterTime} covers only the records on this lineage, so it is committed with the hash
+ * (docs/internals/order.md#the-order).
  */
 public final class Lineage {
     /** The entry in the metadata of an offset. */

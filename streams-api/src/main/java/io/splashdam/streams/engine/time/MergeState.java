@@ -23,7 +23,10 @@ import java.util.TreeMap;
 public record MergeState(Position lowerBound, Map<Long, WriterTime> times, SortedMap<Long, Progress> writers) {
     public static final MergeState NONE = decode(ByteBuffer.allocate(0));
 
-    /** The entry in the metadata for a lower bound that promises nothing, because it may be that of an outlier (ADR 134). */
+    /**
+     * The entry in the metadata for a lower bound that promises nothing, because it may be that of an outlier
+     * (docs/internals/order.md#the-order).
+     */
     public static final String TENTATIVE = CommitMetadata.OF_INPUT + "tentative";
 
     /** The entry in the metadata for the logical time of an input that is behind the lower bound of its task. */

@@ -132,7 +132,7 @@ final class Observers {
                 && releasesByEventTime(new Node(part, node));
     }
 
-    /** Returns true if stream time waits for the records that a node holds (ADR 142). */
+    /** Returns true if stream time waits for the records that a node holds (docs/internals/order.md#holds). */
     boolean holdsStreamTime(Part part, TopologyNode node) {
         return OperatorKind.DELAY.is(node) ? needsOrder(part, node.name()) : releasesToWindows(part, node.name());
     }
@@ -344,7 +344,7 @@ final class Observers {
 
     /**
      * A filter for negative balances must see the balance -20, although the next record of the same commit makes it 30. So
-     * must a function that may choose a key, topic or partition by the value (ADR 117).
+     * must a function that may choose a key, topic or partition by the value (docs/internals/order.md#the-planner).
      */
     private boolean selectsUpdates(Node node) {
         boolean isSelecting = selects(node) || (nodes.get(node) instanceof SinkNode sink && sink.mayRouteByValue());

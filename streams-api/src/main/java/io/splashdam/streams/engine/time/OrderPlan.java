@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says where one application has to keep the order of its pipeline (ADR 97). Topics have their names in its topology.
- * Immutable.
+ * Says where one application has to keep the order of its pipeline (docs/internals/order.md#the-order). Topics have their names
+ * in its topology. Immutable.
  */
 public final class OrderPlan {
     /** The plan of {@code processing.order=arrival}: each task takes its records by timestamp, as in Kafka Streams. */
@@ -252,7 +252,7 @@ public final class OrderPlan {
                 || part.subTopology().nodes().stream().anyMatch(node -> observers.holdsStreamTime(part, node));
     }
 
-    /** Returns true if a node advances to its postponed stream time as soon as the holds before it end (ADR 123). */
+    /** Returns true if a node advances to its postponed stream time as soon as the holds before it end (docs/internals/order.md#holds). */
     public boolean catchesUp(int subTopology, TopologyNode node) {
         return isTimed(subTopology)
                 && watermarkBoundMs(subTopology) < 0

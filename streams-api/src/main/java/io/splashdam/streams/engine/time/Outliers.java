@@ -1,8 +1,9 @@
 package io.splashdam.streams.engine.time;
 
 /**
- * Recognizes records whose times are far ahead of their neighbours (ADR 134). An outlier in the future is kept from
- * advancing the logical time. An instance finds the other outliers of one sequence of records, so that they are reported.
+ * Recognizes records whose times are far ahead of their neighbours (docs/internals/order.md#the-order). An outlier in the future
+ * is kept from advancing the logical time. An instance finds the other outliers of one sequence of records, so that they are
+ * reported.
  *
  * <p>Pure. Owned by the stream thread.
  */

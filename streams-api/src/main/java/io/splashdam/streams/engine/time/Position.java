@@ -9,8 +9,8 @@ import java.util.Arrays;
  *   logical time │ source: table or stream, topic, partition │ offset │ depth │ path: which child, at each step
  * </pre>
  *
- * <p>The depth counts the topics and repartitionings that a record has passed (ADR 138). It shares a number with the
- * first step of the path, which is the application: {@code punctuation:30 depth:10 application:24}, in bits.
+ * <p>The depth counts the topics and repartitionings that a record has passed (docs/internals/order.md#the-order). It shares a
+ * number with the first step of the path, which is the application: {@code punctuation:30 depth:10 application:24}, in bits.
  *
  * <p>Positions order records, and never identify them. An instance is mutable, so that a record needs no allocation, and
  * is owned by one thread.

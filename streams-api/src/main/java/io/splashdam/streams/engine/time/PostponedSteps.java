@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Holds the work that one record or watermark has caused, and that may not fit into one commit. The steps run before the
- * next source record, and commits can happen between them (ADR 136).
+ * next source record, and commits can happen between them (docs/internals/order.md#the-order).
  *
  * <p>Pure. Owned by the stream thread. Tasks that exchange records in memory share one instance.
  */

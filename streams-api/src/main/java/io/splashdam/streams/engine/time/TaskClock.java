@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sets the {@linkplain EventClock clocks} of a task's nodes, upstream nodes first. All have the watermark of the task, but
- * none passes the records that are held before it (ADR 94). Operators that hold time also pass theirs on (ADR 142).
+ * none passes the records that are held before it. Operators that hold time also pass theirs on (docs/internals/order.md#holds).
  *
  * <pre>
  *   source ─ 9 ─┬─► delay, holds 4 ─ 4 ─► window

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Derives the promises of writers from what they have committed. A writer sends no messages for that, and one that has
- * nothing to do need not run, except to commit its times after a change (ADR 126).
+ * nothing to do need not run, except to commit its times after a change (docs/internals/order.md#the-order).
  *
  * <p>A task promises the position of the last record that it has committed, as far as each input with unread records has
  * reached it. If it has committed all records of its inputs, it also promises what their writers promise.
@@ -102,7 +102,7 @@ public final class UpstreamProgress {
 
     /**
      * Returns what the tasks that write a topic promise a reader that merges them, by {@link Part#writer}. They have {@link
-     * Promise#NONE} while it is unknown what is held before the topic (ADR 126).
+     * Promise#NONE} while it is unknown what is held before the topic (docs/internals/order.md#the-order).
      *
      * @param topic the name in the log
      */

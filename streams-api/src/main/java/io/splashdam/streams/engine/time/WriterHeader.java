@@ -9,7 +9,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 
 /**
  * Names the task that has written a record without a position, so that readers can treat each task as a source partition
- * (ADR 146). Such a writer has the negated number of {@link PipelineGraph.Part#writer}.
+ * (docs/internals/order.md#separate-applications). Such a writer has the negated number of {@link PipelineGraph.Part#writer}.
  *
  * <pre>
  *   _sd   application  2 * sub-topology + claim  partition of the task  oldest held?       zig-zag varints

@@ -1,5 +1,5 @@
 /**
- * Decides in which order operators receive their records, and how event time advances (ADR 97).
+ * Decides in which order operators receive their records, and how event time advances (docs/internals/order.md#the-order).
  *
  * <pre>
  *   OrderPlan: where order is needed      Position: the place of a record

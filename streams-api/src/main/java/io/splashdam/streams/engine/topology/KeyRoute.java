@@ -5,7 +5,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how the records of a source reach the tasks that store their keys (ADR 141).
+ * Says how the records of a source reach the tasks that store their keys (docs/internals/order.md#where-keys-are).
  *
  * <pre>
  *   Checked ─► operators                   while each key is in the partition of its task

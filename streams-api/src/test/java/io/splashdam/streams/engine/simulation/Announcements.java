@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Stands for the topic through which separately started applications find each other (ADR 146). */
+/** Stands for the topic through which separately started applications find each other (docs/internals/order.md#separate-applications). */
 final class Announcements {
     /** False if the applications are one pipeline. */
     boolean isOn;

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 
 /**
  * Gives some inputs of stores other partitioners and more partitions, from the first record or from a later one. The
- * results must be those of inputs that have not changed (ADR 141).
+ * results must be those of inputs that have not changed (docs/internals/order.md#where-keys-are).
  */
 final class MovedKeys {
     /** The numbers of partitions of the changed inputs. */

@@ -137,7 +137,7 @@ class OrderSimulationTest {
         run(Simulation.FIRST_SEED_WITH_FOREIGN_KEYS, SOAK_SEEDS / 4);
     }
 
-    /** All timestamps are in the future, so tasks restart at tentative positions (ADR 134). */
+    /** All timestamps are in the future, so tasks restart at tentative positions (docs/internals/order.md#the-order). */
     @Test
     @Tag("scaled")
     void clockThatIsSteadilyBehindLosesNoHeldRecord() {

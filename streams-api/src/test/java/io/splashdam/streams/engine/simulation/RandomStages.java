@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 
 /**
- * Generates chains of operators that hold time (ADR 142). Only the first one has a grace period for the disorder of the
- * input, and no record at the end closes the later ones. {@link PlainLoops} give the results.
+ * Generates chains of operators that hold time (docs/internals/order.md#holds). Only the first one has a grace period for the
+ * disorder of the input, and no record at the end closes the later ones. {@link PlainLoops} give the results.
  */
 final class RandomStages {
     static final String IDLE = "all partitions but one become idle";

@@ -13,8 +13,9 @@ import java.util.Random;
 import java.util.stream.Collectors;
 
 /**
- * Generates a run in which a task finds a misplaced key while other tasks are ahead of that record (ADR 141). Each record
- * must be counted once, and must be either in one final window or among the late records.
+ * Generates a run in which a task finds a misplaced key while other tasks are ahead of that record
+ * (docs/internals/order.md#where-keys-are). Each record must be counted once, and must be either in one final window or among the
+ * late records.
  */
 final class RandomSwitch {
     private static final String MARK = "mark";

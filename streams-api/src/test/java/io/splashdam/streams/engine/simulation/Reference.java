@@ -53,7 +53,10 @@ final class Reference {
                         addTasks(id, hasProcessor(topology) ? pipeline.cut(id) : PlannedJoins.of(topology)));
     }
 
-    /** The stream time of a processor advances with all sources of its task, so it depends on the cuts (ADR 139). */
+    /**
+     * The stream time of a processor advances with all sources of its task, so it depends on the cuts
+     * (docs/internals/order.md#the-planner).
+     */
     private static boolean hasProcessor(ProcessorTopology topology) {
         return topology.subTopologies().stream()
                 .flatMap(part -> part.nodes().stream())

@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents a message to the task that computes the result for a left row (ADR 140). Its key is the left key.
+ * Represents a message to the task that computes the result for a left row (docs/internals/order.md#the-planner). Its key is the left key.
  *
  * <pre>
  *   1: format 2 | 1: kind | 16: version | 4: length, or -1 | foreign key | 4: length, or -1 | value

@@ -9,7 +9,7 @@
  * </pre>
  *
  * <p>For a new join, the planner replaces the first operator by a {@code RowSender}, and the last one by a
- * {@code ResultJoin} in new tasks (ADR 140).
+ * {@code ResultJoin} in new tasks (docs/internals/order.md#the-planner).
  *
  * <p>Operators are owned by the task's thread.
  */

@@ -13,7 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins two tables that are derived from a common one, if a later operator needs the replaced results (ADR 140).
+ * Joins two tables that are derived from a common one, if a later operator needs the replaced results
+ * (docs/internals/order.md#the-planner).
  *
  * <p>One change of the common table reaches both sides. Alone, each side would compute the replaced result with the new
  * value of the other side. So the first side waits for the second, or until the common table has forwarded its change

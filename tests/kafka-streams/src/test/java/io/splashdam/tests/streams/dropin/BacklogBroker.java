@@ -32,7 +32,7 @@ final class BacklogBroker implements AutoCloseable {
     private final Set<String> consumedTopics;
     private final int batchRecords;
 
-    /** True for our own artifact, which may add the header of ADR 146. */
+    /** True for our own artifact, which may add the header {@code _sd} (docs/internals/order.md#separate-applications). */
     private final boolean namesWriters;
 
     /** Creates the topics, and writes some of the input in batches of {@code batchRecords}. */

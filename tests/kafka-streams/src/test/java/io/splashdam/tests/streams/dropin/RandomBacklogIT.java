@@ -241,7 +241,8 @@ class RandomBacklogIT {
         if (failure.matches("(?s).*leads? back to (their|the) tasks.*")) {
             return Map.of("processing.order", "arrival");
         }
-        // An input without tags cannot restore a store whose keys have tags. The relocated jar only warns (ADR 127).
+        // An input without tags cannot restore a store whose keys have tags. The relocated jar only warns
+        // (docs/internals/order.md#where-keys-are).
         if (mode != Mode.RELOCATED_OVER_TCP
                 && failure.matches("(?s).*a key as (k\\d+), but the application as ~\\1, .* as its changelog.*")) {
             return Map.of("topology.optimization", "merge.repartition.topics,single.store.self.join");
