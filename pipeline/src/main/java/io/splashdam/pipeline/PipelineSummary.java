@@ -105,14 +105,10 @@ public record PipelineSummary(
 
     @Override
     public String toString() {
-        String ofApplications = applications.stream()
-                .map(it -> "app." + it.name() + ": " + it.read() + " read, " + it.written() + " written, " + it.saved()
-                        + " saved, " + it.dropped() + " dropped\n")
-                .collect(Collectors.joining());
         return recalculated()
-                + lines(true, "source.%s: %s read, %s rejected\n")
-                + ofApplications
-                + lines(false, "sink.%s: %s written, %s rejected\n")
+                + connectorLines(true, "source.", "read")
+                + applications.stream().map(PipelineSummary::applicationLine).collect(Collectors.joining())
+                + connectorLines(false, "sink.", "written")
                 + unsent.stream().map(each -> each + "\n").collect(Collectors.joining())
                 + waiting.stream().map(each -> each + "\n").collect(Collectors.joining())
                 + differences.stream().map(each -> each + "\n").collect(Collectors.joining())
@@ -140,10 +136,30 @@ public record PipelineSummary(
                 + "\n";
     }
 
-    private String lines(boolean ofSources, String format) {
+    private String connectorLines(boolean ofSources, String prefix, String verb) {
         return connectors.stream()
                 .filter(each -> each.isSource() == ofSources)
-                .map(each -> format.formatted(each.name(), each.records(), each.rejected()))
+                .map(each ->
+                        line(prefix + each.name(), count(each.records(), verb), count(each.rejected(), "rejected")))
                 .collect(Collectors.joining());
+    }
+
+    private static String applicationLine(Counts counts) {
+        return line(
+                "app." + counts.name(),
+                count(counts.read(), "read"),
+                count(counts.written(), "written"),
+                count(counts.saved(), "set aside as late or bad"),
+                count(counts.dropped(), "dropped"));
+    }
+
+    private static String line(String part, String... counts) {
+        String text = Stream.of(counts).filter(count -> !count.isEmpty()).collect(Collectors.joining(", "));
+        return part + ": " + (text.isEmpty() ? "nothing new" : text) + "\n";
+    }
+
+    /** Returns an empty text for 0. */
+    private static String count(long records, String what) {
+        return records == 0 ? "" : records + " " + what;
     }
 }

@@ -72,13 +72,13 @@ class PipelineFileIT {
         TestPipelines.append(temp, List.of(TestPipelines.json("k", 1_000, 3)));
         CommandRun first = CommandRun.of("run", file, "--embedded", data);
         assertThat(first.exitCode()).as(first.err()).isZero();
-        assertThat(first.err()).contains("The last windows stay open");
+        assertThat(first.err()).contains("Later runs can still add records");
 
         TestPipelines.append(temp, List.of(TestPipelines.json("k", 2_000, 4)));
         CommandRun second = CommandRun.of("run", file, "--embedded", data);
 
         assertThat(second.exitCode()).as(second.err()).isZero();
-        assertThat(second.out()).contains("app.a: 1 read, 0 written, 0 saved, 0 dropped");
+        assertThat(second.out()).contains("app.a: 1 read\n");
         succeed("a>minutes:raw:result");
         assertThat(TestPipelines.results(temp)).containsExactly(TestPipelines.json("k", 0, 7));
     }
@@ -102,7 +102,7 @@ class PipelineFileIT {
                 CommandRun.of("run", file, "--embedded", data, "--close-windows", "--set", "late.records.wait.ms=0");
 
         assertThat(run.exitCode()).isEqualTo(1);
-        assertThat(run.out()).contains("app.a: 50 read, 1 written, 0 saved, 49 dropped\n");
+        assertThat(run.out()).contains("app.a: 50 read, 1 written, 49 dropped\n");
         assertThat(run.err())
                 .contains(
                         "49 of 50",

@@ -146,11 +146,11 @@ class JavaPipelineIT {
             assertThat(splashdam.client().partitionCount("orders")).isNegative();
 
             assertThat(pipeline.run(new RunOptions().closeWindows()).toString()).startsWith("""
-                    source.orders: 120 read, 0 rejected
-                    source.shops: 2 read, 0 rejected
-                    app.locate: 120 read, 120 written, 0 saved, 0 dropped
-                    app.hours: 120 read, 4 written, 0 saved, 0 dropped
-                    sink.hours-sink: 4 written, 0 rejected
+                    source.orders: 120 read
+                    source.shops: 2 read
+                    app.locate: 120 read, 120 written
+                    app.hours: 120 read, 4 written
+                    sink.hours-sink: 4 written
                     """);
 
             assertThat(written()).containsExactlyInAnyOrderElementsOf(HOURS);

@@ -43,7 +43,8 @@ abstract class BatchCommand extends PipelineCommand {
                 && definition.graph().applications().stream()
                         .anyMatch(each -> each.outline().canLeaveWindowsOpen())) {
             terminal.err()
-                    .println("The last windows stay open for the next run; --close-windows closes them permanently.");
+                    .println(
+                            "Later runs can still add records to the newest windows. If no more input will come, finish them with --close-windows.");
         }
     }
 

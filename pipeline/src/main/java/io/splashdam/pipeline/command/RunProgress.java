@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * frequent, and are omitted if there is no progress. Owned by one thread.
  *
  * <pre>
- *   20 s: flights 410,000 read (41,000/s), 7 of them bad; table 395,112 written (39,511/s); app.clean 402,003 read
+ *   20 s: flights 410,000 read (41,000/s), 7 of them rejected; table 395,112 written (39,511/s); app.clean 402,003 read
  * </pre>
  */
 final class RunProgress {
@@ -86,6 +86,6 @@ final class RunProgress {
                 all,
                 each.isSource() ? "read" : "written",
                 perSecond,
-                each.rejected() == 0 ? "" : String.format(Locale.ROOT, ", %,d of them bad", each.rejected()));
+                each.rejected() == 0 ? "" : String.format(Locale.ROOT, ", %,d of them rejected", each.rejected()));
     }
 }

@@ -59,7 +59,7 @@ class RunProgressTest {
                 .isEqualTo("10 s: orders 20,000 read (2,000/s); table 10,000 written (1,000/s)");
         assertThat(progress.line(totals(29_990, 10, 20_000), 19 * SECOND_NS)).isNull();
         assertThat(progress.line(totals(29_990, 10, 20_000), 20 * SECOND_NS))
-                .isEqualTo("20 s: orders 30,000 read (1,000/s), 10 of them bad; table 20,000 written (1,000/s)");
+                .isEqualTo("20 s: orders 30,000 read (1,000/s), 10 of them rejected; table 20,000 written (1,000/s)");
         assertThat(progress.line(totals(29_990, 10, 20_000), 90 * SECOND_NS)).isNull();
     }
 

@@ -69,7 +69,7 @@ class MissingRowsIT {
 
         assertThat(summary.toString().replaceAll(":\\d+", ":NN").replaceAll(" +", " "))
                 .isEqualTo("""
-                app.main: 5102 read, 5076 written, 0 saved, 0 dropped
+                app.main: 5102 read, 5076 written
                 STEP IN OUT WHY
                 join (MissingRowsIT.java:NN) 5101 5076 25 without a partner
                 join (MissingRowsIT.java:NN) has left keys without a partner, such as '264', '265'
@@ -206,7 +206,7 @@ class MissingRowsIT {
             assertThat(pipeline.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
 
             PipelineSummary summary = pipeline.summary();
-            assertThat(summary.toString()).startsWith("app.main: 7 read, 0 written, 3 saved, 1 dropped");
+            assertThat(summary.toString()).startsWith("app.main: 7 read, 3 set aside as late or bad, 1 dropped");
             assertThat(describe(summary, "filter")).isEqualTo("7 in, 6 out, {filtered=1} {} [] []");
             assertThat(describe(summary, "peek")).isEqualTo("6 in, 3 out, {dead_letter=3} {} [] []");
         }
