@@ -2,6 +2,7 @@ package io.splashdam.connect.file;
 
 import io.splashdam.broker.storage.BucketLocation;
 import io.splashdam.broker.storage.Location;
+import io.splashdam.broker.storage.Schemes;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.JsonLines;
@@ -69,7 +70,7 @@ public final class DataFiles implements RereadableSourceConnector {
             FileSelection.checkGlob(glob);
         }
         this.path = path;
-        this.location = Location.of(path);
+        this.location = Schemes.locate("path", path);
         this.glob = glob;
         this.isMirror = isMirror;
     }
@@ -129,7 +130,7 @@ public final class DataFiles implements RereadableSourceConnector {
         if (isMirror) {
             throw new IllegalArgumentException("move.to=" + done + ": a mirror needs its files; read them as a feed");
         }
-        Location target = Location.of(done);
+        Location target = Schemes.locate("move.to", done);
         if (target instanceof BucketLocation != isInBucket()) {
             throw new IllegalArgumentException("move.to=" + target + ": expected a folder "
                     + (isInBucket() ? "in a bucket" : "on a disk") + ", as " + location + " is");

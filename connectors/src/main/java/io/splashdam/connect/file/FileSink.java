@@ -2,6 +2,7 @@ package io.splashdam.connect.file;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.storage.Location;
+import io.splashdam.broker.storage.Schemes;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.Replacement;
@@ -104,7 +105,7 @@ public record FileSink(
 
     public FileSink {
         // Refuses an unknown scheme.
-        Location.of(directory);
+        Schemes.locate("directory", directory);
         types = Collections.unmodifiableMap(new LinkedHashMap<>(types));
         if (!extension.matches("[a-zA-Z0-9]{1,20}") || extension.equals("tmp")) {
             throw new IllegalArgumentException("extension=" + extension + ": expected letters and digits, not tmp");

@@ -36,7 +36,7 @@ public record LogFiles(
         InstantSource clock)
         implements RepeatingSource {
     public LogFiles {
-        Schemes.expectDisk("the path of a log", path);
+        Schemes.expectDisk("path", path);
         rotatedFiles = List.copyOf(rotatedFiles);
         RecordSettings.checkMaxRecordBytes(maxRecordBytes);
         if (rotationWaitMs < 0) {

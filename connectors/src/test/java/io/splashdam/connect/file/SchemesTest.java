@@ -15,9 +15,9 @@ class SchemesTest {
     void aBucketNeedsItsModule() {
         String remedy = "s3://bucket/x requires the dependency io.splashdam:splashdam-s3";
 
-        assertThatThrownBy(() -> FileSink.into(Path.of("s3://bucket/x"))).hasMessage(remedy);
-        assertThatThrownBy(() -> DataFiles.feed("s3://bucket/x/*.csv")).hasMessage(remedy);
-        assertThatThrownBy(() -> DataFiles.feed("in").movingTo("s3://bucket/x")).hasMessage(remedy);
+        assertThatThrownBy(() -> FileSink.into(Path.of("s3://bucket/x"))).hasMessage("directory=" + remedy);
+        assertThatThrownBy(() -> DataFiles.feed("s3://bucket/x/*.csv")).hasMessage("path=" + remedy);
+        assertThatThrownBy(() -> DataFiles.feed("in").movingTo("s3://bucket/x")).hasMessage("move.to=" + remedy);
     }
 
     @ParameterizedTest

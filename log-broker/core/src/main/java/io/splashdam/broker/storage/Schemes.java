@@ -17,6 +17,15 @@ public final class Schemes {
 
     private Schemes() {}
 
+    /** Does the same as {@link Location#of}, with the key of a setting at the beginning of a refusal. */
+    public static Location locate(String key, Path path) {
+        try {
+            return locate(path);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(key + "=" + e.getMessage(), e);
+        }
+    }
+
     /** Implements {@link Location#of}. */
     static Location locate(Path path) {
         Matcher url = URL.matcher(path.toString());
