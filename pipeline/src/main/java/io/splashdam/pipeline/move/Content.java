@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.move;
 
-import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.pipeline.connector.SourceRecord;
 
 /** Sums up the records of a topic. Used by one thread. */
 final class Content {
@@ -11,7 +11,7 @@ final class Content {
     long newestMs;
 
     /** @param isUnread true if a group has yet to read the record */
-    void add(Row record, boolean isUnread) {
+    void add(SourceRecord record, boolean isUnread) {
         records++;
         largestBytes = Math.max(largestBytes, PartitionWriter.bytesOf(record));
         long timestampMs = record.timestampMs();

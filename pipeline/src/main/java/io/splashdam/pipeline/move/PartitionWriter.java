@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes records to a new partition, each at a chosen offset. Kafka's protocol cannot skip offsets, so the gaps are filled with
@@ -63,13 +64,16 @@ final class PartitionWriter {
     }
 
     /** Returns about the size that a record has in a batch without compression. */
-    static long bytesOf(Row record) {
-        long bytes =
-                Math.max(0, record.key().length()) + Math.max(0, record.value().length());
+    static long bytesOf(SourceRecord record) {
+        long bytes = lengthOf(record.key()) + lengthOf(record.value());
         for (var header : record.headers()) {
-            bytes += header.key().length() * 3L + (header.value() == null ? 0 : header.value().length) + Long.BYTES;
+            bytes += header.key().length() * 3L + lengthOf(header.value()) + Long.BYTES;
         }
         return bytes;
+    }
+
+    private static int lengthOf(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
     }
 
     /**
@@ -94,7 +98,7 @@ final class PartitionWriter {
             writeUpTo(offset);
         }
         buffered.add(record);
-        bufferedBytes += bytesOf(wrap(record));
+        bufferedBytes += bytesOf(record);
     }
 
     /** Writes all records, and returns when the partition has this end offset. */

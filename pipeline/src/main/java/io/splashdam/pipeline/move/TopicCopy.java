@@ -11,6 +11,7 @@ import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Report;
 import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.task.TopicHistory;
 import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
@@ -96,7 +97,7 @@ final class TopicCopy {
 
     /** Reads a topic whose offsets are not stored anywhere. */
     void count() {
-        scan((number, offset, record) -> content.add(record, false));
+        scan((number, offset, record) -> content.add(TopicHistory.recordOf(number, record), false));
     }
 
     /**
@@ -117,7 +118,7 @@ final class TopicCopy {
         scan((number, offset, record) -> {
             writers.add(finder.of(record.headers(), number));
             placements.get(number).add(offset);
-            content.add(record, offset >= unread[number]);
+            content.add(TopicHistory.recordOf(number, record), offset >= unread[number]);
         });
     }
 
