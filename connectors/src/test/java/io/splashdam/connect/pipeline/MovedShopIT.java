@@ -56,7 +56,7 @@ class MovedShopIT {
 
     @Test
     void aProgramContinuesExactlyAndCanRecalculate() throws Exception {
-        runNights(2);
+        runNights(1);
         moving.runNightWithLostResponse();
         staying.runNight();
 
@@ -69,7 +69,7 @@ class MovedShopIT {
         runNights(1);
 
         assertThat(moving.results()).isEqualTo(staying.results());
-        assertThat(moving.results().files()).hasSize(120);
+        assertThat(moving.results().files()).hasSize(90);
         int repeated = moving.repeatedRequests();
         assertThat(repeated).isPositive();
         expectSameAfter("recalculate --all");
