@@ -97,10 +97,16 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         String topic = deadLetterTopic(connector.deadLetterTopic());
         connectors.put(
                 connector.name(), new SupervisedPart.Connector(connector.toString(), topic, connector.name(), runner));
+        runner.failures().setSupervisor(this);
     }
 
     private String deadLetterTopic(@Nullable String own) {
-        return Objects.requireNonNullElse(own, pipelineId + "-dead-letters");
+        return Objects.requireNonNullElse(own, defaultDeadLetterTopic(pipelineId));
+    }
+
+    /** Returns the topic for the skipped records of parts without a dead letter topic of their own. */
+    public static String defaultDeadLetterTopic(String pipelineId) {
+        return pipelineId + "-dead-letters";
     }
 
     /** Begins the exchange with the other processes of a service. Called when the checks of its start have passed. */

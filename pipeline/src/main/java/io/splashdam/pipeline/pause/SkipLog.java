@@ -2,6 +2,7 @@ package io.splashdam.pipeline.pause;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelinePlan.Skip;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.pipeline.records.MovedOffsets;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
@@ -75,7 +76,9 @@ public record SkipLog(LogClient logClient, PipelineRecords records) {
     }
 
     private void createTopic(String deadLetterTopic) {
-        logClient.createTopicIfAbsent(deadLetterTopic, 1, LogClient.forEventTimes(Map.of()));
+        Map<String, String> settings =
+                BrokerRetention.of(logClient, records.pipelineId()).forNewTopic(LogClient.forEventTimes(Map.of()));
+        logClient.createTopicIfAbsent(deadLetterTopic, 1, settings);
     }
 
     /**

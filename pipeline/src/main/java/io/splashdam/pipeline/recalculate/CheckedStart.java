@@ -6,8 +6,10 @@ import io.splashdam.pipeline.provenance.Cause;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.pipeline.runtime.PipelineInstance;
-import java.util.ArrayList;
+import io.splashdam.streams.engine.log.LogClient;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -35,7 +37,10 @@ public final class CheckedStart {
 
     private final boolean forgetsServiceOptions;
 
-    private final List<TargetReplacement> replacements = new ArrayList<>();
+    private final List<Part> parts;
+
+    /** By the keys of the sinks. It does not change after the constructor, so any thread may read it. */
+    private final Map<String, TargetReplacement> replacements = new HashMap<>();
 
     private @Nullable UnmatchedEvents unmatched;
 
@@ -54,6 +59,7 @@ public final class CheckedStart {
         this.instance = instance;
         this.records = instance.records();
         this.changes = review.addChangedEntries(records.read());
+        this.parts = review.graph.parts();
         this.warnings = warnings;
         this.mirroredTables = review.mirroredTables();
         this.forgetsServiceOptions = forgetsServiceOptions;
@@ -65,7 +71,7 @@ public final class CheckedStart {
 
     private void replaceTarget(Part sink, Review review) {
         var replacement = new TargetReplacement(records, sink.key(), review.replacementOf(sink));
-        replacements.add(replacement);
+        replacements.put(sink.key(), replacement);
         instance.connectors().hold().replace(sink.id(), replacement);
     }
 
@@ -90,6 +96,34 @@ public final class CheckedStart {
         }
     }
 
+    /**
+     * Records where the unread partitions begin, and a loss if the first records of an application have been deleted since the last
+     * call. Called when all parts are open, before any record flows.
+     */
+    public void recordFirstOffsets() {
+        LogClient logClient = instance.logClient();
+        Snapshot stored = records.read();
+        for (Part part : parts) {
+            FirstOffsets earlier = stored.get(FirstOffsets.TYPE, part.key()).orElse(FirstOffsets.NONE);
+            FirstOffsets next = FirstOffsets.NONE;
+            if (part.isApplication()) {
+                next = earlier.next(part, logClient.latestCommittedOffsets(part.id()), logClient);
+                if (!next.equals(next.keeping(earlier))) {
+                    losses.recordDeleted(part);
+                }
+            } else if (replacements.containsKey(part.key())) {
+                // The sink compares them itself, because it begins to read much later.
+                next = earlier.next(part, Map.of(), logClient).keeping(earlier);
+            }
+            if (next.offsets().isEmpty()) {
+                stored.delete(FirstOffsets.TYPE, part.key());
+            } else {
+                stored.put(FirstOffsets.TYPE, part.key(), next);
+            }
+        }
+        stored.write();
+    }
+
     /** Returns true if a recalculation has left input whose results must not be sent again. */
     public boolean hasReplay() {
         return replay.isPresent();
@@ -99,14 +133,21 @@ public final class CheckedStart {
         return !replacements.isEmpty();
     }
 
+    /** Returns true if no sink has yet to replace its target. Called by any thread. */
+    public boolean hasReplacedTargets() {
+        return replacements.values().stream().allMatch(TargetReplacement::isDone);
+    }
+
     /** Lets the sinks replace their targets as soon as they have read their topics. */
     public void releaseTargets() {
-        replacements.forEach(TargetReplacement::release);
+        replacements.values().forEach(TargetReplacement::release);
     }
 
     /** Records the losses and the unmatched events of a run that has reached the end of its input. */
     void recordEnd() {
         losses.recordLosses();
+        // An application that has never committed counts as caught up if all its input has been deleted.
+        recordFirstOffsets();
         Objects.requireNonNull(unmatched).afterRun(instance.summary().steps());
     }
 }

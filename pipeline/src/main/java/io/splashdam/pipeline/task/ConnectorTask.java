@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.task;
 
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.storage.UnavailableException;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
@@ -149,6 +150,7 @@ public abstract class ConnectorTask implements Runnable {
     /** Implements {@link SourceOutput#missed}, also for sinks. After a retry, a connector finds the same range again. */
     public final void missed(String partition, long fromOffset, long toOffset) {
         if (fromOffset < toOffset && !Objects.equals(missedTo.put(partition, toOffset), toOffset)) {
+            failures.onMissed(name);
             missed.add(toOffset - fromOffset);
             log.warn(
                     "Connector {}: the offsets {} to {} of {} were deleted before they could be copied",
@@ -353,7 +355,7 @@ public abstract class ConnectorTask implements Runnable {
             if (error != null && clock.millis() - openedMs - RECOVERY_MS > settings.commitIntervalMs()) {
                 onCommitted();
             }
-        } catch (RetriableFailure | CommitFailure e) {
+        } catch (RetriableFailure | UnavailableException | CommitFailure e) {
             retry(e);
         } catch (IOException | RuntimeException | Error e) {
             // Errors are caught too: otherwise the thread would end without a report.
