@@ -5,6 +5,7 @@ import io.splashdam.pipeline.definition.Part;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PluginDefinition;
 import io.splashdam.pipeline.definition.UnknownApplication;
+import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.provenance.Provenance;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.reset.Cluster;
@@ -53,7 +54,7 @@ final class Inventory {
         topics.addAll(added);
         topics.addAll(graph.namedTopics());
         graph.parts().forEach(part -> topics.addAll(part.writtenTopics()));
-        topics.add(graph.id() + "-dead-letters");
+        topics.add(PausedParts.defaultDeadLetterTopic(graph.id()));
         graph.plugins().forEach(this::addTopicsOfPlugin);
         addInternalTopics();
         staying.remove(records.topic());

@@ -6,7 +6,11 @@ import static io.splashdam.pipeline.move.CopiedSettings.RETENTION_MS;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.definition.PartGraph;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.pipeline.move.PartitionWriter.Writers;
+import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Report;
@@ -23,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
@@ -78,8 +83,25 @@ final class TopicCopy {
         return ends.size();
     }
 
-    CopiedSettings settings() {
-        return settings;
+    /** Returns the settings of the copy on some brokers. */
+    CopiedSettings settingsOn(BrokerRetention brokers) {
+        return brokers.isByTimestamp() && canExpireByPipeline()
+                ? settings.with(Map.of(RETENTION_MS, BrokerRetention.LEFT_TO_PIPELINE))
+                : settings;
+    }
+
+    /** Returns true if the topic has a retention that the pipeline applies itself on Apache Kafka (ADR 241). */
+    private boolean canExpireByPipeline() {
+        if (declared.containsKey(RETENTION_MS) || settings.retentionMs() == Long.MAX_VALUE) {
+            return false;
+        }
+        PartGraph graph = request.graph();
+        if (settings.own().containsKey(RETENTION_MS)) {
+            return Objects.requireNonNull(request.definition()).settings().keepInput() != null
+                    && graph.namedTopics().contains(name)
+                    && graph.writersOf(name).stream().noneMatch(Part::isApplication);
+        }
+        return graph.topicsWritten().contains(name) || name.equals(PausedParts.defaultDeadLetterTopic(graph.id()));
     }
 
     List<Placement> placements() {
@@ -146,7 +168,7 @@ final class TopicCopy {
                 name,
                 content.records + " records"
                         + (skipped > 0 ? ", after " + skipped + " blank records that are deleted again" : ""));
-        if (nowMs - content.oldestMs > settings.retentionMs()) {
+        if (nowMs - content.oldestMs > settings.retentionMs() && !canExpireByPipeline()) {
             keepOldRecords(report, nowMs);
         }
     }

@@ -7,6 +7,7 @@ import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.move.TopicCopy.Conversion;
 import io.splashdam.pipeline.pause.SkipLog;
 import io.splashdam.pipeline.provenance.TargetOwner;
+import io.splashdam.pipeline.recalculate.FirstOffsets;
 import io.splashdam.pipeline.records.MovedOffsets;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.reread.InputTopic;
@@ -117,6 +118,7 @@ final class Translation implements MovedOffsets {
                 Map<String, List<Long>> boundaries = RunBoundaries.entriesOf(copy.name(), id, records);
                 boundaries.replaceAll((name, offsets) -> of(copy.name(), offsets));
                 RunBoundaries.move(boundaries, records);
+                FirstOffsets.move(records, copy.name(), id, this);
                 moveReturns(copy, id, withdrawal);
                 new InputTopic(destination.cluster(), records.pipelineId(), copy.name())
                         .setHistoryStart(copy.historyStart());

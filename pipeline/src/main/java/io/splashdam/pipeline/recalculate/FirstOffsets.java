@@ -2,7 +2,10 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.records.MovedOffsets;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +18,7 @@ import java.util.TreeMap;
  *
  * @param offsets by {@code TOPIC_ID/PARTITION}
  */
-record FirstOffsets(Map<String, Long> offsets) {
+public record FirstOffsets(Map<String, Long> offsets) {
     /** Named by the key of the part. */
     static final RecordType<FirstOffsets> TYPE = RecordType.of("first-offsets", FirstOffsets.class);
 
@@ -35,6 +38,22 @@ record FirstOffsets(Map<String, Long> offsets) {
             }
         }
         return new FirstOffsets(next);
+    }
+
+    /** Gives the recorded beginnings of a topic the offsets that they have in its copy, which has this id. */
+    public static void move(PipelineRecords records, String topic, String topicId, MovedOffsets moved) {
+        Snapshot stored = records.read();
+        stored.all(TYPE).forEach((part, first) -> stored.put(TYPE, part, first.moved(topic, topicId, moved)));
+        stored.write();
+    }
+
+    private FirstOffsets moved(String topic, String topicId, MovedOffsets moved) {
+        String prefix = topicId + "/";
+        Map<String, Long> all = new TreeMap<>(offsets);
+        all.replaceAll((key, offset) -> key.startsWith(prefix)
+                ? moved.of(new TopicPartition(topic, Integer.parseInt(key.substring(prefix.length()))), offset)
+                : offset);
+        return new FirstOffsets(all);
     }
 
     private static String key(String topicId, TopicPartition partition) {

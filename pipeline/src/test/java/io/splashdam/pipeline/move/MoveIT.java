@@ -159,6 +159,17 @@ class MoveIT extends SavedStateFixture {
     }
 
     @Test
+    void anApplicationThatHasNeverCommittedMissesNothing() throws Exception {
+        commitEach("bad", "a", "b");
+        assertThatThrownBy(() -> process(failing())).hasMessageContaining("a bad value");
+
+        move(failing());
+        process(failing().set("skip", "bad"));
+
+        assertThat(lastValue("out")).isEqualTo("ab");
+    }
+
+    @Test
     void namesOfOthersAreRefusedBeforeAnythingIsWritten() throws Exception {
         run(concatenation(), "a", 1);
         log(former).admin().setOffsets("billing", Map.of(IN, new Commit(2, "")));

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.ByteSink;
-import io.splashdam.streams.engine.operator.Origin;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -63,8 +63,9 @@ public final class PositionHeader {
             if (offsets == null || position.length() <= 2) {
                 return headers;
             }
-            long offset = Origin.blockOfRow(position.number(2));
-            position.add(2, Origin.offsetOfRow(offsets.applyAsLong(offset) - offset, 0));
+            // A position counts rows, and each offset has room for those of a block.
+            long offset = position.number(2) / RowBlock.MAX_ROWS;
+            position.add(2, (offsets.applyAsLong(offset) - offset) * RowBlock.MAX_ROWS);
             return add(headers, writer, timed, buffer);
         }
     }
