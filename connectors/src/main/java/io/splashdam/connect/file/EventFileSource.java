@@ -171,7 +171,7 @@ final class EventFileSource implements Source {
                 }
                 warnOnce(listing.unfinishedJobs().get(0) + ". The source reads no file until the job has ended");
             } else if (files.isOnce() || !mayBeRewritten(listing, comparison)) {
-                FilesPlace.expectNone(place.otherCopy(comparison.differing(), listing));
+                FilesPlace.expectNone(place.otherCopy(comparison.differing(), comparison.positions(), listing));
                 throw ForeignOffsets.failure(files, comparison.edits());
             }
         } catch (RetriableFailure e) {

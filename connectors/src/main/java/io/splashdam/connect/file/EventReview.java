@@ -48,7 +48,8 @@ final class EventReview {
             obstacles.addAll(listing.unfinishedJobs());
         }
         if (files.isMirror()) {
-            obstacles.addAll(new FilesPlace(files, committed).otherCopy(comparison.differing(), listing));
+            obstacles.addAll(new FilesPlace(files, committed)
+                    .otherCopy(comparison.differing(), comparison.positions(), listing));
         }
         if (files.isMirror() || !offsets.foreign().isEmpty()) {
             // The records of a former table are known by their keys only.

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Notices that a source has moved to a machine with another copy of its files (ADR 245). A file that differs from what was read
- * is an edit only if it has been changed since that reading. All machines see the same bucket, so nothing is recorded for one.
+ * is an edit only if it is newer. All machines see the same bucket, so nothing is recorded for one.
  * Immutable.
  *
  * <pre>
@@ -59,8 +59,10 @@ final class FilesPlace {
      * Returns a sentence with a remedy if some of these files belong to another copy, or else an empty list.
      *
      * @param differing the names of the files that are not as they were read, or are missing
+     * @param read the positions of that reading
      */
-    List<String> otherCopy(Collection<String> differing, FileListing listing) throws IOException {
+    List<String> otherCopy(Collection<String> differing, Map<String, FilePosition> read, FileListing listing)
+            throws IOException {
         if (elsewhere == null) {
             return List.of();
         }
@@ -73,7 +75,7 @@ final class FilesPlace {
                 if (Files.getLastModifiedTime(folder).toMillis() < elsewhere.listedMs()) {
                     old.add("the folder " + folder);
                 }
-            } else if (file.stamp().changedMs() < elsewhere.listedMs()) {
+            } else if (file.stamp().changedMs() < elsewhere.listedMs() || isCopyOfOlderFile(file, read.get(name))) {
                 old.add(name);
             }
         }
@@ -83,8 +85,13 @@ final class FilesPlace {
                 ", so this machine has another copy of the files; replace it with the current one, or use touch if it is the right one";
         return FileListing.sentence(
                 old,
-                "differs" + reading + ", but has not been changed since then" + remedy,
-                "differ" + reading + ", but have not been changed since then" + remedy);
+                "differs" + reading + ", but is not newer" + remedy,
+                "differ" + reading + ", but are not newer" + remedy);
+    }
+
+    /** An image and {@code cp -p} bring a file to a new machine with its old modification time. */
+    private static boolean isCopyOfOlderFile(DataFile file, @Nullable FilePosition read) {
+        return read != null && file.stamp().writtenNs() < read.stamp().writtenNs();
     }
 
     /** Fails with the result of {@link #otherCopy}, unless that is empty. */

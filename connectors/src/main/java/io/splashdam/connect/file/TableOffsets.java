@@ -122,7 +122,7 @@ final class TableOffsets {
 
     /** Says so if these files are another copy than the one that was read. */
     List<String> otherCopy(FileListing listing) throws IOException {
-        return place.hasMoved() ? place.otherCopy(differing(measure(listing)), listing) : List.of();
+        return place.hasMoved() ? place.otherCopy(differing(measure(listing)), positions, listing) : List.of();
     }
 
     InputReview review(FileListing listing) throws IOException {

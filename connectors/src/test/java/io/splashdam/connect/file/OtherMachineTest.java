@@ -88,19 +88,38 @@ class OtherMachineTest extends DataFilesFixture {
 
     @Test
     void aDeploymentMayBringNewFilesButTheFormerMachineCannotUndoThem() throws IOException {
+        // Some tools give all files of each image the same old time.
+        FileTime ofImages = FileTime.fromMillis(1000);
         write("a/shops.csv", ONE_SHOP);
+        Files.setLastModifiedTime(path("a/shops.csv"), ofImages);
         moveTo("a");
         run(source("mirror"));
         letTimePass();
         write("b/shops.csv", TWO_SHOPS);
-        // Some tools give all files of an image the same old time.
-        Files.setLastModifiedTime(path("b/shops.csv"), FileTime.fromMillis(1000));
+        Files.setLastModifiedTime(path("b/shops.csv"), ofImages);
         moveTo("b");
 
         assertThat(run(source("mirror"))).hasSize(2);
 
         moveTo("a");
         assertThatThrownBy(() -> run(source("mirror"))).hasMessageContaining("another copy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mirror", "feed", "events"})
+    void aNewMachineFromAnOldImageChangesNothing(String kind) throws IOException {
+        write("a/shops.csv", TWO_SHOPS);
+        moveTo("a");
+        run(source(kind));
+        letTimePass();
+        write("b/shops.csv", ONE_SHOP);
+        Files.setLastModifiedTime(
+                path("b/shops.csv"), FileTime.from(Instant.now().minus(Duration.ofDays(1))));
+
+        moveTo("b");
+
+        assertThatThrownBy(() -> run(source(kind))).hasMessageContaining("another copy");
+        assertThat(out.records).hasSize(2);
     }
 
     @Test
