@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.FreePorts;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
@@ -202,6 +204,26 @@ class DeadLettersIT {
                 .hasSize(1_200)
                 .allMatch(ofOrder -> ofOrder.size() == 1)
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aConsoleWithoutABrokerNamesOneThatHasDeadLetters() {
+        String ofBroker = console;
+        console = "127.0.0.1:" + FreePorts.next();
+        try (Pipeline pipeline = Pipeline.builder("copy")
+                .application(
+                        "copy",
+                        builder -> builder.stream("orders", Consumed.of(String.class))
+                                .to("seen"))
+                .set("state.dir", directory.resolve("state"))
+                .set("console", console)
+                .build(KafkaCluster.at(bootstrap, Map.of()))) {
+            pipeline.serve();
+
+            assertThat(letters("--list").err()).contains("a process without a broker", "--console");
+            console = ofBroker;
+            assertThat(letters("--list").exitCode()).isZero();
+        }
     }
 
     @Test

@@ -129,8 +129,13 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
     private List<Group> select(RestApi api) {
         JsonNode errors = api.repeat(
-                () -> api.get("/api/errors"),
+                () -> api.find("/api/errors"),
                 all -> all.path("problem").asText().isEmpty());
+        if (errors.isMissingNode()) {
+            throw CommandFailure.notFound(
+                    "this console belongs to a process without a broker, so it has no dead letters",
+                    "name the console of a broker with --console, or read the topic with `splashdam consume`");
+        }
         String wanted = action.replay != null ? action.replay : action.dismiss;
         List<Group> groups = new ArrayList<>();
         boolean isFound = action.isListing;

@@ -97,7 +97,8 @@ final class Runner {
                 run.checks().recalculateForService(run.instance(), choices);
             } else if (run.checks().recalculate(run.instance(), choices).steps().isEmpty()
                     && choices.resent().isEmpty()) {
-                report.onProgress("No change has been noticed; --all recalculates everything.");
+                report.onProgress(
+                        "No new change has been noticed, so the run only continues; --all recalculates everything.");
             }
         });
     }
