@@ -7,6 +7,7 @@ import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.move.TopicCopy.Conversion;
 import io.splashdam.pipeline.pause.SkipLog;
 import io.splashdam.pipeline.provenance.TargetOwner;
+import io.splashdam.pipeline.recalculate.FirstOffsets;
 import io.splashdam.pipeline.records.MovedOffsets;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.reread.InputTopic;
@@ -118,6 +119,7 @@ final class Translation implements MovedOffsets {
                 boundaries.replaceAll((name, offsets) -> of(copy.name(), offsets));
                 RunBoundaries.move(boundaries, records);
                 moveReturns(copy, id, withdrawal);
+                FirstOffsets.move(records, copy.name(), id, copy.partitionCount(), this);
                 new InputTopic(destination.cluster(), records.pipelineId(), copy.name())
                         .setHistoryStart(copy.historyStart());
             }

@@ -2,7 +2,10 @@ package io.splashdam.pipeline.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.definition.Part;
+import io.splashdam.pipeline.records.MovedOffsets;
+import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
+import io.splashdam.pipeline.records.Snapshot;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +18,29 @@ import java.util.TreeMap;
  *
  * @param offsets by {@code TOPIC_ID/PARTITION}
  */
-record FirstOffsets(Map<String, Long> offsets) {
+public record FirstOffsets(Map<String, Long> offsets) {
     /** Named by the key of the part. */
     static final RecordType<FirstOffsets> TYPE = RecordType.of("first-offsets", FirstOffsets.class);
 
     static final FirstOffsets NONE = new FirstOffsets(Map.of());
+
+    /**
+     * Lets the stored offsets of a topic apply to its copy, whose records may have moved up.
+     *
+     * @param topicId the id by which the entries name the copy
+     */
+    public static void move(PipelineRecords records, String topic, String topicId, int partitions, MovedOffsets moved) {
+        Snapshot stored = records.read();
+        stored.all(TYPE).forEach((part, first) -> {
+            Map<String, Long> offsets = new TreeMap<>(first.offsets);
+            for (int number = 0; number < partitions; number++) {
+                var partition = new TopicPartition(topic, number);
+                offsets.computeIfPresent(key(topicId, partition), (key, offset) -> moved.of(partition, offset));
+            }
+            stored.put(TYPE, part, new FirstOffsets(offsets));
+        });
+        stored.write();
+    }
 
     /** Reads the present beginnings of the partitions in which a part has not advanced. Topics that keep their rows are left out. */
     FirstOffsets next(Part part, Map<TopicPartition, Long> committed, LogClient logClient) {
