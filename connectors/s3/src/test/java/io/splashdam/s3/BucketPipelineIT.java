@@ -27,7 +27,9 @@ import java.sql.ResultSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,15 +67,23 @@ class BucketPipelineIT {
     }
 
     private int execute(String machine, int factor, String command) {
+        return execute(factor, command + " --embedded " + temp.resolve(machine));
+    }
+
+    private int execute(int factor, String command) {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, UTF_8);
-        int code = program(factor).execute(out, out, (command + " --embedded " + temp.resolve(machine)).split(" "));
+        int code = program(factor).execute(out, out, command.split(" "));
         printed = bytes.toString(UTF_8);
         return code;
     }
 
     private void succeed(String machine, int factor, String command) {
         assertThat(execute(machine, factor, command)).as(printed).isZero();
+    }
+
+    private void succeed(int factor, String command) {
+        assertThat(execute(factor, command)).as(printed).isZero();
     }
 
     private List<String> results() throws Exception {
@@ -129,6 +139,39 @@ class BucketPipelineIT {
         succeed("server", 1, "run");
 
         assertThat(results()).containsExactly("a=1", "b=2");
+    }
+
+    @Test
+    @Tag("soak")
+    void aServiceThatWasStoppedWithOpenFilesMovesAndRecalculates() throws Exception {
+        order("a", 1);
+        succeed("server", 1, "run");
+        order("b", 2);
+        succeed("server", 1, "run");
+        order("c", 3);
+        try (Splashdam log = Splashdam.open(temp.resolve("server"));
+                Pipeline service = program(1).set("console", "off").build(Embedded.on(log))) {
+            service.serve();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> service.status().stream().allMatch(each -> each.records() > 0));
+        }
+
+        try (Splashdam cluster = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0"))) {
+            String address = cluster.listen(0);
+            succeed("server", 1, "move --execute --to " + address);
+            String onCluster = " --bootstrap " + address + " --set state.dir=" + temp.resolve("state");
+            succeed(1, "savepoint " + bucket + "/moved" + onCluster);
+            order("d", 4);
+            succeed(1, "run" + onCluster);
+            assertThat(results()).containsExactly("a=1", "b=2", "c=3", "d=4");
+
+            succeed(1, "rollback --execute " + bucket + "/moved" + onCluster);
+            succeed(1, "run" + onCluster);
+            assertThat(results()).containsExactly("a=1", "b=2", "c=3", "d=4");
+
+            succeed(10, "recalculate" + onCluster);
+            assertThat(results()).containsExactly("a=10", "b=20", "c=30", "d=40");
+        }
     }
 
     @Test
