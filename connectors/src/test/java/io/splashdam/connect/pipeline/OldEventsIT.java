@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.connect.file.DataFiles;
@@ -13,8 +14,10 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
@@ -157,6 +160,31 @@ class OldEventsIT {
 
         assertThat(rows()).isEqualTo(ORDERS);
         assertThat(firstOffset(topic("results"))).isZero();
+    }
+
+    @Test
+    void movedTopicsAreLikeThoseThatThePipelineCreates() throws Exception {
+        writeOrders(LONG_AGO, ORDERS);
+        try (Splashdam former = Splashdam.inMemory();
+                LogConnection cluster = connect()) {
+            PipelineBuilder definition = pipeline().keepInput(Duration.ofDays(90));
+            try (Pipeline pipeline = definition.build(Embedded.on(former))) {
+                pipeline.run();
+            }
+            try (Pipeline pipeline = definition.build(Embedded.on(former))) {
+                pipeline.moveTo(cluster);
+            }
+        }
+        awaitRetention();
+
+        for (String name : List.of("orders", "between", "results")) {
+            assertThat(log.hasRecords(topic(name))).as(name).isTrue();
+            assertThat(log.topicSettings(topic(name))).containsEntry("retention.ms", BrokerRetention.LEFT_TO_PIPELINE);
+        }
+        // A change of keep.input still applies.
+        run(pipeline());
+        assertThat(log.topicSettings(topic("orders"))).containsEntry("retention.ms", "-1");
+        assertThat(rows()).isEqualTo(ORDERS);
     }
 
     private PipelineBuilder withResultsFor(long retentionMs) {

@@ -19,6 +19,7 @@ import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.recalculate.ResultChecks;
 import io.splashdam.pipeline.runtime.Drain;
 import io.splashdam.pipeline.runtime.Failures;
+import io.splashdam.pipeline.runtime.OwnRetention;
 import io.splashdam.pipeline.runtime.PipelineInstance;
 import io.splashdam.pipeline.runtime.RunSignals;
 import io.splashdam.pipeline.runtime.StartChecks;
@@ -230,7 +231,7 @@ public final class PipelineRun implements AutoCloseable {
         checks.start().record();
         instance.awaitOpen();
         checks.start().recordFirstOffsets();
-        retentionsMs = new StartChecks(instance).ownRetentionsMs();
+        retentionsMs = new OwnRetention(definition, instance.logClient()).retentionsMs();
         onOpen.accept(instance.addresses());
         if (isService && checks.isRecalculating()) {
             // Clients cannot wait for the end of a replay.

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.move;
 
 import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.pipeline.records.Arrival;
 import io.splashdam.pipeline.records.PipelineRecords;
 import io.splashdam.pipeline.records.RecordType;
@@ -120,7 +121,8 @@ final class Destination {
         }
         Arrival.Topic deleted = arrival.topics().getOrDefault(name, new Arrival.Topic("", firstId));
         store(arrival.with(name, new Arrival.Topic("", firstId)));
-        Map<String, String> own = new TreeMap<>(copy.settings().own());
+        CopiedSettings settings = copy.settingsOn(BrokerRetention.of(log, records.pipelineId()));
+        Map<String, String> own = new TreeMap<>(settings.own());
         // The topic of the records has the number of replicas that the pipeline gives its new topics.
         Journal.Topic model = cluster.describe(records.topic());
         String declaredReplicas = own.remove(LogClient.REPLICATION_FACTOR);
@@ -130,9 +132,7 @@ final class Destination {
         cluster.create(name, new Journal.Topic(copy.partitionCount(), replicas, own));
         String id = awaitId(name, deleted.id());
         store(arrival.with(name, new Arrival.Topic(id, firstId)));
-        copy.settings()
-                .missingIn(log.topicSettings(name))
-                .forEach((key, value) -> log.setTopicSetting(name, key, value));
+        settings.missingIn(log.topicSettings(name)).forEach((key, value) -> log.setTopicSetting(name, key, value));
         return id;
     }
 

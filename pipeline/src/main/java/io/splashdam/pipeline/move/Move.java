@@ -16,6 +16,7 @@ import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Report;
 import io.splashdam.pipeline.reset.Request;
 import io.splashdam.pipeline.reset.Stopped;
+import io.splashdam.pipeline.runtime.OwnRetention;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -148,7 +149,8 @@ final class Move {
     }
 
     private Translation read(Inventory inventory, Groups groups) {
-        inventory.topics().forEach(topic -> copies.add(new TopicCopy(request, topic)));
+        var retention = new OwnRetention(Objects.requireNonNull(request.definition()), source.logClient());
+        inventory.topics().forEach(topic -> copies.add(new TopicCopy(request, topic, retention)));
         for (TopicCopy copy : copies) {
             if (inventory.ownerOf(copy.name()).isPresent() && !groups.readTopic(copy.name())) {
                 copy.count();

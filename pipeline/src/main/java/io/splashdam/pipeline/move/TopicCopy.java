@@ -6,11 +6,13 @@ import static io.splashdam.pipeline.move.CopiedSettings.RETENTION_MS;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.expiry.BrokerRetention;
 import io.splashdam.pipeline.move.PartitionWriter.Writers;
 import io.splashdam.pipeline.reread.InputTopic;
 import io.splashdam.pipeline.reset.Cluster;
 import io.splashdam.pipeline.reset.Report;
 import io.splashdam.pipeline.reset.Request;
+import io.splashdam.pipeline.runtime.OwnRetention;
 import io.splashdam.pipeline.task.TopicHistory;
 import io.splashdam.pipeline.task.TopicScan;
 import io.splashdam.state.remedy.Remedy;
@@ -35,7 +37,8 @@ final class TopicCopy {
     private final String name;
     private final String originalId;
     private final List<Long> ends;
-    private final Map<String, String> declared = new TreeMap<>();
+    private final CopiedSettings settings;
+    private final boolean hasRetentionOfPipeline;
     private final Content content = new Content();
 
     /** Is empty if nothing refers to the offsets of the topic. Its copy then begins at offset 0, and has no gaps. */
@@ -44,20 +47,20 @@ final class TopicCopy {
     /** The tasks that have written records, as far as the headers name them. */
     private final Set<Long> writers = new HashSet<>(Set.of(PositionHeader.NO_WRITER));
 
-    private CopiedSettings settings;
-
     /** Returns the record that the copy gets for an original record. */
     interface Conversion {
         /** @param index the number of earlier records in the partition */
         SourceRecord convert(TopicPartition partition, long offset, long index, Row record);
     }
 
-    TopicCopy(Request request, String name) {
+    TopicCopy(Request request, String name, OwnRetention retention) {
         this.request = request;
         this.source = request.cluster();
         this.name = name;
         this.originalId = source.logClient().topicId(name);
         this.ends = source.ends(name);
+        this.hasRetentionOfPipeline = retention.isChosenByPipeline(name);
+        Map<String, String> declared = new TreeMap<>();
         request.graph().topics().stream()
                 .filter(topic -> topic.name().equals(name))
                 .forEach(topic -> declared.putAll(topic.settings()));
@@ -78,8 +81,11 @@ final class TopicCopy {
         return ends.size();
     }
 
-    CopiedSettings settings() {
-        return settings;
+    /** Returns the settings for the copy. It leaves its retention to the pipeline wherever a new topic would do so. */
+    CopiedSettings settingsOn(BrokerRetention brokers) {
+        return hasRetentionOfPipeline && brokers.isByTimestamp() && settings.retentionMs() < Long.MAX_VALUE
+                ? settings.with(Map.of(RETENTION_MS, BrokerRetention.LEFT_TO_PIPELINE))
+                : settings;
     }
 
     List<Placement> placements() {
@@ -138,7 +144,7 @@ final class TopicCopy {
                 .toList();
     }
 
-    /** Adds the step to a report, and chooses the retention. Called once, after the topic has been read. */
+    /** Adds the step to a report. Called after the topic has been read. */
     void plan(Report report, long nowMs) {
         long skipped = placements.stream().mapToLong(Placement::beginning).sum();
         report.step(
@@ -146,30 +152,22 @@ final class TopicCopy {
                 name,
                 content.records + " records"
                         + (skipped > 0 ? ", after " + skipped + " blank records that are deleted again" : ""));
-        if (nowMs - content.oldestMs > settings.retentionMs()) {
-            keepOldRecords(report, nowMs);
+        if (!hasRetentionOfPipeline && nowMs - content.oldestMs > settings.retentionMs()) {
+            reportOldRecords(report, nowMs);
         }
     }
 
-    /** Our brokers count the retention of old events from the time of writing (ADR 186), but those of Apache Kafka do not. */
-    private void keepOldRecords(Report report, long nowMs) {
-        boolean hasOldUnread = nowMs - content.oldestUnreadMs > settings.retentionMs();
-        boolean isWhole = historyStart()
-                .equals(placements.stream().map(Placement::beginning).toList());
+    /** Apache Kafka counts a retention that a user has chosen from the timestamps, whereas our brokers may not (ADR 186). */
+    private void reportOldRecords(Report report, long nowMs) {
         String risk = "topic " + name + " has records from " + Instant.ofEpochMilli(content.oldestMs)
                 + ", which Apache Kafka would delete at once with " + RETENTION_MS + "=" + settings.retentionMs();
         Remedy unlimited = Remedy.setting("topic." + name + "." + RETENTION_MS, "-1");
-        if (declared.containsKey(RETENTION_MS) && hasOldUnread) {
+        if (nowMs - content.oldestUnreadMs > settings.retentionMs()) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,
                     risk + ", and some are unread; let its readers process them first, or declare " + unlimited);
-        } else if (declared.containsKey(RETENTION_MS)) {
-            report.note(risk + ". To keep them, declare " + unlimited);
-        } else if (hasOldUnread || isWhole) {
-            long retentionMs = settings.retentionMs() + nowMs - content.oldestMs;
-            settings = settings.with(Map.of(RETENTION_MS, String.valueOf(retentionMs)));
-            report.note(risk + ". Its copy gets " + RETENTION_MS + "=" + retentionMs);
         }
+        report.note(risk + ". To keep them, declare " + unlimited);
     }
 
     /** Writes the records to the new topic, which is empty and has its final settings. */

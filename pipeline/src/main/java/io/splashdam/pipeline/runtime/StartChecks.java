@@ -6,8 +6,6 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.definition.PartGraph;
 import io.splashdam.pipeline.definition.PipelineDefinition;
 import io.splashdam.pipeline.definition.TopicDefinition;
-import io.splashdam.pipeline.expiry.BrokerRetention;
-import io.splashdam.pipeline.pause.PausedParts;
 import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.log.LogClient;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -128,25 +125,6 @@ public final class StartChecks {
         }
         kept.apply(System.currentTimeMillis());
         new InputReport(parts, kept, logClient).findings().forEach(finding -> log.warn("{}", finding));
-    }
-
-    /** Returns for how long those topics keep their records whose retention is left to this pipeline (ADR 241). */
-    public Map<String, Long> ownRetentionsMs() {
-        KeptInput kept = keptInput();
-        Set<String> topics = parts.topicsWritten();
-        topics.addAll(kept.topics());
-        topics.add(PausedParts.defaultDeadLetterTopic(parts.id()));
-        topics.retainAll(logClient.topics());
-        Map<String, Long> retentionsMs = new TreeMap<>();
-        for (String topic : topics) {
-            long retentionMs = kept.topics().contains(topic)
-                    ? kept.limitMs(topic)
-                    : kept.brokers().defaultMs();
-            if (retentionMs >= 0 && BrokerRetention.isLeftToPipeline(logClient.topicSettings(topic))) {
-                retentionsMs.put(topic, retentionMs);
-            }
-        }
-        return retentionsMs;
     }
 
     private KeptInput keptInput() {

@@ -193,8 +193,7 @@ class MoveIT extends SavedStateFixture {
         assertThat(recordsOf(next, "large")).isEqualTo(recordsOf(former, "large"));
         assertThat(log(next).offsetForTime(new TopicPartition("large", 0), 1_001))
                 .isOne();
-        assertThat(Long.parseLong(log(next).topicSettings("large").get("retention.ms")))
-                .isGreaterThan(System.currentTimeMillis());
+        assertThat(log(next).topicSettings("large")).containsEntry("retention.ms", "86400000");
         assertThat(log(next).topicSettings("in")).containsEntry("retention.ms", "-1");
         assertThat(log(next).topicSettings("out")).containsEntry("cleanup.policy", "compact");
     }
@@ -247,6 +246,17 @@ class MoveIT extends SavedStateFixture {
         process(failing());
 
         assertThat(lastValue("out")).isEqualTo("abc");
+    }
+
+    @Test
+    void recordsThatMoveUpBeforeTheFirstCommitAreNoLoss() throws Exception {
+        commitEach("bad", "a", "b");
+        assertThatThrownBy(() -> process(failing())).hasMessageContaining("a bad value");
+
+        move(failing());
+        process(failing().set("skip", "bad"));
+
+        assertThat(lastValue("out")).isEqualTo("ab");
     }
 
     private PipelineBuilder failing() {
