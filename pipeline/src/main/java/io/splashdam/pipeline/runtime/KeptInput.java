@@ -156,9 +156,11 @@ final class KeptInput {
     private static boolean mayChange(
             String topic, Map.Entry<String, String> change, Map<String, String> given, Map<String, String> present) {
         String value = present.get(change.getKey());
-        boolean isAsGiven = Objects.equals(given.get(AFTER_MAX_MS), present.get(AFTER_MAX_MS))
-                && (Objects.equals(given.get(change.getKey()), value)
-                        || change.getValue().equals(value));
+        // A move leaves the retention to the pipeline, without recording that here.
+        boolean isOwnValue = Objects.equals(given.get(change.getKey()), value)
+                || change.getValue().equals(value)
+                || BrokerRetention.LEFT_TO_PIPELINE.equals(value);
+        boolean isAsGiven = isOwnValue && Objects.equals(given.get(AFTER_MAX_MS), present.get(AFTER_MAX_MS));
         if (!isAsGiven) {
             log.warn(
                     "The input topic {} does not get {} from {}, because someone else has changed the topic;"
