@@ -167,7 +167,8 @@ class OldEventsIT {
         writeOrders(LONG_AGO, ORDERS);
         try (Splashdam former = Splashdam.inMemory();
                 LogConnection cluster = connect()) {
-            PipelineBuilder definition = pipeline().keepInput(Duration.ofDays(90));
+            former.client().createTopic(topic("sent"), 1, Map.of("retention.ms", "86400000"));
+            PipelineBuilder definition = withInputOfOthers().keepInput(Duration.ofDays(90));
             try (Pipeline pipeline = definition.build(Embedded.on(former))) {
                 pipeline.run();
             }
@@ -181,10 +182,17 @@ class OldEventsIT {
             assertThat(log.hasRecords(topic(name))).as(name).isTrue();
             assertThat(log.topicSettings(topic(name))).containsEntry("retention.ms", BrokerRetention.LEFT_TO_PIPELINE);
         }
+        // The pipeline would never delete the records of an input that it has not created.
+        assertThat(log.topicSettings(topic("sent"))).containsEntry("retention.ms", "86400000");
         // A change of keep.input still applies.
-        run(pipeline());
+        run(withInputOfOthers());
         assertThat(log.topicSettings(topic("orders"))).containsEntry("retention.ms", "-1");
         assertThat(rows()).isEqualTo(ORDERS);
+    }
+
+    private PipelineBuilder withInputOfOthers() {
+        return pipeline()
+                .application("copy", builder -> orders(builder, topic("sent")).to(topic("copies")));
     }
 
     private PipelineBuilder withResultsFor(long retentionMs) {

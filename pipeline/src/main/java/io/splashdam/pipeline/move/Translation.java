@@ -118,8 +118,8 @@ final class Translation implements MovedOffsets {
                 Map<String, List<Long>> boundaries = RunBoundaries.entriesOf(copy.name(), id, records);
                 boundaries.replaceAll((name, offsets) -> of(copy.name(), offsets));
                 RunBoundaries.move(boundaries, records);
+                FirstOffsets.move(records, copy.name(), id, this);
                 moveReturns(copy, id, withdrawal);
-                FirstOffsets.move(records, copy.name(), id, copy.partitionCount(), this);
                 new InputTopic(destination.cluster(), records.pipelineId(), copy.name())
                         .setHistoryStart(copy.historyStart());
             }

@@ -24,24 +24,6 @@ public record FirstOffsets(Map<String, Long> offsets) {
 
     static final FirstOffsets NONE = new FirstOffsets(Map.of());
 
-    /**
-     * Lets the stored offsets of a topic apply to its copy, whose records may have moved up.
-     *
-     * @param topicId the id by which the entries name the copy
-     */
-    public static void move(PipelineRecords records, String topic, String topicId, int partitions, MovedOffsets moved) {
-        Snapshot stored = records.read();
-        stored.all(TYPE).forEach((part, first) -> {
-            Map<String, Long> offsets = new TreeMap<>(first.offsets);
-            for (int number = 0; number < partitions; number++) {
-                var partition = new TopicPartition(topic, number);
-                offsets.computeIfPresent(key(topicId, partition), (key, offset) -> moved.of(partition, offset));
-            }
-            stored.put(TYPE, part, new FirstOffsets(offsets));
-        });
-        stored.write();
-    }
-
     /** Reads the present beginnings of the partitions in which a part has not advanced. Topics that keep their rows are left out. */
     FirstOffsets next(Part part, Map<TopicPartition, Long> committed, LogClient logClient) {
         Map<String, Long> next = new TreeMap<>();
@@ -56,6 +38,22 @@ public record FirstOffsets(Map<String, Long> offsets) {
             }
         }
         return new FirstOffsets(next);
+    }
+
+    /** Gives the recorded beginnings of a topic the offsets that they have in its copy, which has this id. */
+    public static void move(PipelineRecords records, String topic, String topicId, MovedOffsets moved) {
+        Snapshot stored = records.read();
+        stored.all(TYPE).forEach((part, first) -> stored.put(TYPE, part, first.moved(topic, topicId, moved)));
+        stored.write();
+    }
+
+    private FirstOffsets moved(String topic, String topicId, MovedOffsets moved) {
+        String prefix = topicId + "/";
+        Map<String, Long> all = new TreeMap<>(offsets);
+        all.replaceAll((key, offset) -> key.startsWith(prefix)
+                ? moved.of(new TopicPartition(topic, Integer.parseInt(key.substring(prefix.length()))), offset)
+                : offset);
+        return new FirstOffsets(all);
     }
 
     private static String key(String topicId, TopicPartition partition) {
