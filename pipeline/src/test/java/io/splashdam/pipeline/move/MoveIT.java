@@ -204,8 +204,7 @@ class MoveIT extends SavedStateFixture {
         assertThat(recordsOf(next, "large")).isEqualTo(recordsOf(former, "large"));
         assertThat(log(next).offsetForTime(new TopicPartition("large", 0), 1_001))
                 .isOne();
-        assertThat(Long.parseLong(log(next).topicSettings("large").get("retention.ms")))
-                .isGreaterThan(System.currentTimeMillis());
+        assertThat(log(next).topicSettings("large")).containsEntry("retention.ms", "86400000");
         assertThat(log(next).topicSettings("in")).containsEntry("retention.ms", "-1");
         assertThat(log(next).topicSettings("out")).containsEntry("cleanup.policy", "compact");
     }
