@@ -96,6 +96,7 @@
                     <include>io/splashdam/broker/record/RecordHeader*</include>
                     <include>io/splashdam/broker/record/RowBlock*</include>
                     <include>io/splashdam/broker/record/VarintReader*</include>
+                    <include>io/splashdam/broker/storage/**</include>
                     <include>io/splashdam/broker/supervision/Repeat*</include>
                   </includes>
                 </filter>
