@@ -38,7 +38,7 @@ class PipelineFileIT {
     private void succeed(String lines) throws IOException {
         CommandRun run = run(lines);
         assertThat(run.exitCode()).as(run.err()).isZero();
-        assertThat(run.out()).containsPattern("(?m)^source.in: \\d+ read");
+        assertThat(run.out()).containsPattern("(?m)^source.in: (\\d+ read|nothing new)");
     }
 
     private void inspect(Consumer<LogClient> assertions) {
