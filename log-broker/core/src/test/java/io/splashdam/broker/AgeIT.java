@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -168,8 +169,12 @@ class AgeIT {
                     commit(producer, commit, value);
                 }
                 // Commits continue, because markers are removed by the cleaning after that of their records.
+                // They pause for some polls, or else the logs would be small only if the cleaner won a race.
+                AtomicLong polls = new AtomicLong();
                 await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
-                    LongStream.range(0, 500).forEach(offset -> commit(producer, offset, value));
+                    if (polls.getAndIncrement() % 5 == 0) {
+                        LongStream.range(0, 500).forEach(offset -> commit(producer, offset, value));
+                    }
                     assertThat(Broker.of(splashdam).directory().logs())
                             .allSatisfy(log -> assertThat(log.sizeBytes())
                                     .as("%s", log.id())
