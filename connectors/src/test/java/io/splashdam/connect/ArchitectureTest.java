@@ -27,7 +27,11 @@ class ArchitectureTest {
     static final ArchRule connectorsDoNotRunPipelines = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("..pipeline.command", "..pipeline.savepoint", "..pipeline.reset", "..pipeline.runtime");
+            .resideInAnyPackage(
+                    "..pipeline.internal.command",
+                    "..pipeline.internal.savepoint",
+                    "..pipeline.internal.reset",
+                    "..pipeline.internal.runtime");
 
     @ArchTest
     static final ArchRule formatsArePure = noClasses()

@@ -1,17 +1,17 @@
 package io.splashdam.pipeline;
 
-import io.splashdam.pipeline.command.Program;
-import io.splashdam.pipeline.command.ProgramCommands;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
-import io.splashdam.pipeline.definition.ConnectorDefinition;
-import io.splashdam.pipeline.definition.PartGraph;
-import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PipelineSettings;
-import io.splashdam.pipeline.definition.RecalculationKeys;
-import io.splashdam.pipeline.fingerprint.CodeFingerprint;
-import io.splashdam.pipeline.lifecycle.PipelineRun;
-import io.splashdam.pipeline.runtime.RunSignals;
+import io.splashdam.pipeline.internal.command.Program;
+import io.splashdam.pipeline.internal.command.ProgramCommands;
+import io.splashdam.pipeline.internal.fingerprint.CodeFingerprint;
+import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
+import io.splashdam.pipeline.internal.graph.PartGraph;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
+import io.splashdam.pipeline.internal.graph.PipelineSettings;
+import io.splashdam.pipeline.internal.graph.RecalculationKeys;
+import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
+import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;

@@ -95,7 +95,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule packagesHaveNoCycles =
-            slices().matching("io.splashdam.pipeline.(*)..").should().beFreeOfCycles();
+            slices().matching("io.splashdam.pipeline.(**)").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule onlyTheEntryClassesOfTheApiKnowItsImplementation = noClasses()

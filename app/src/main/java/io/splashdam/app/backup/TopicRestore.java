@@ -2,7 +2,7 @@ package io.splashdam.app.backup;
 
 import io.splashdam.app.stopped.StoredLog;
 import io.splashdam.broker.backup.remote.BackedUpTopic;
-import io.splashdam.pipeline.records.RestoredTopic;
+import io.splashdam.pipeline.internal.metadata.RestoredTopic;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;

@@ -2,7 +2,7 @@ package io.splashdam.app.connect;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.splashdam.pipeline.definition.PluginDefinition;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.PropertiesFile;

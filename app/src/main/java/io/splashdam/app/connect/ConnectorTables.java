@@ -2,9 +2,9 @@ package io.splashdam.app.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.splashdam.pipeline.definition.PluginDefinition;
-import io.splashdam.pipeline.plugin.PluginErrors;
-import io.splashdam.pipeline.plugin.Secrets;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
+import io.splashdam.pipeline.internal.plugin.PluginErrors;
+import io.splashdam.pipeline.internal.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Table;

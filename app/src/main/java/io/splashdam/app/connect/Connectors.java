@@ -1,8 +1,8 @@
 package io.splashdam.app.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.splashdam.pipeline.plugin.PluginErrors;
-import io.splashdam.pipeline.plugin.Secrets;
+import io.splashdam.pipeline.internal.plugin.PluginErrors;
+import io.splashdam.pipeline.internal.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.RestApi;

@@ -2,7 +2,7 @@ package io.splashdam.app.connect;
 
 import io.splashdam.app.worker.OptionalJars;
 import io.splashdam.broker.failure.FailureText;
-import io.splashdam.pipeline.plugin.PluginResolver;
+import io.splashdam.pipeline.internal.plugin.PluginResolver;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import java.io.File;

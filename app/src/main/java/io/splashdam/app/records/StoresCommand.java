@@ -1,7 +1,7 @@
 package io.splashdam.app.records;
 
 import io.splashdam.app.registry.RegistryOptions;
-import io.splashdam.pipeline.command.StoppedBroker;
+import io.splashdam.pipeline.internal.command.StoppedBroker;
 import io.splashdam.shell.ByteFormat;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;

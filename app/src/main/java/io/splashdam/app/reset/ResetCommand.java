@@ -1,10 +1,10 @@
 package io.splashdam.app.reset;
 
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.pipeline.command.FailureReport;
-import io.splashdam.pipeline.command.Maintenance;
-import io.splashdam.pipeline.reset.ResetOperation;
-import io.splashdam.pipeline.reset.Start;
+import io.splashdam.pipeline.internal.command.FailureReport;
+import io.splashdam.pipeline.internal.command.Maintenance;
+import io.splashdam.pipeline.internal.reset.ResetOperation;
+import io.splashdam.pipeline.internal.reset.Start;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeText;

@@ -1,10 +1,10 @@
 package io.splashdam.app.run;
 
-import io.splashdam.pipeline.command.PipelineOrigin;
-import io.splashdam.pipeline.definition.ApplicationLoader;
-import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PipelineFile;
-import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.internal.command.PipelineOrigin;
+import io.splashdam.pipeline.internal.graph.ApplicationLoader;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
+import io.splashdam.pipeline.internal.graph.PipelineFile;
+import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.splashdam.app.worker;
 
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.ConnectorReport;
-import io.splashdam.pipeline.definition.PluginDefinition;
-import io.splashdam.pipeline.plugin.PluginErrors;
-import io.splashdam.pipeline.plugin.PluginWorker;
-import io.splashdam.pipeline.plugin.Secrets;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
+import io.splashdam.pipeline.internal.plugin.PluginErrors;
+import io.splashdam.pipeline.internal.plugin.PluginWorker;
+import io.splashdam.pipeline.internal.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import java.io.PrintStream;

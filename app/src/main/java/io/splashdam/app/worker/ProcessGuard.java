@@ -1,6 +1,6 @@
 package io.splashdam.app.worker;
 
-import io.splashdam.pipeline.plugin.Secrets;
+import io.splashdam.pipeline.internal.plugin.Secrets;
 import io.splashdam.shell.ExitCode;
 import java.io.PrintStream;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.splashdam.broker.console.Health;
 import io.splashdam.broker.console.PushedReports;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.observe.MetricPage;
-import io.splashdam.pipeline.task.ConnectorMetrics;
+import io.splashdam.pipeline.internal.task.ConnectorMetrics;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,7 +1,7 @@
 package io.splashdam.app.worker;
 
-import io.splashdam.pipeline.definition.PluginDefinition;
-import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
+import io.splashdam.pipeline.internal.plugin.PluginWorker;
 import io.splashdam.shell.CommandFailure;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

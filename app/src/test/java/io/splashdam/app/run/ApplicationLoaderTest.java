@@ -2,7 +2,7 @@ package io.splashdam.app.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.pipeline.definition.ApplicationLoader;
+import io.splashdam.pipeline.internal.graph.ApplicationLoader;
 import io.splashdam.schemas.serde.SchemaSerdes;
 import java.net.URL;
 import java.nio.file.Files;

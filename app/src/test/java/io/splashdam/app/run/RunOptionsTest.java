@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.app.CommandRun;
-import io.splashdam.pipeline.command.RunCommand;
-import io.splashdam.pipeline.definition.PipelineDefinition;
-import io.splashdam.pipeline.definition.PipelineSettings;
+import io.splashdam.pipeline.internal.command.RunCommand;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
+import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
 import java.io.IOException;

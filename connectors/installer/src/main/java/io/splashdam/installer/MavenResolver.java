@@ -3,7 +3,7 @@ package io.splashdam.installer;
 import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.context.Runtimes;
-import io.splashdam.pipeline.plugin.PluginResolver;
+import io.splashdam.pipeline.internal.plugin.PluginResolver;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.FileSink.Folders;
 import io.splashdam.connect.file.FileSink.Format;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.SchemaFiles;
 import io.splashdam.schemas.client.WireFormat;

@@ -3,8 +3,8 @@ package io.splashdam.connect.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.pipeline.row.BadRowException;
-import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.internal.row.BadRowException;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
-import io.splashdam.pipeline.reread.DryReading;
+import io.splashdam.pipeline.internal.reread.DryReading;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;

@@ -10,7 +10,7 @@ import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.pipeline.task.Receiver;
+import io.splashdam.pipeline.internal.task.Receiver;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.splashdam.connect.http;
 
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
-import io.splashdam.pipeline.task.Receiver;
+import io.splashdam.pipeline.internal.task.Receiver;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.splashdam.broker.console.Page;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.pipeline.task.Receiver;
+import io.splashdam.pipeline.internal.task.Receiver;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

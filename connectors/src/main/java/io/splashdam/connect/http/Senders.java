@@ -4,7 +4,7 @@ import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
-import io.splashdam.pipeline.task.Receiver;
+import io.splashdam.pipeline.internal.task.Receiver;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

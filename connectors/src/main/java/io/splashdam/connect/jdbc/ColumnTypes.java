@@ -2,8 +2,8 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
-import io.splashdam.pipeline.row.JsonRow.Literal;
-import io.splashdam.pipeline.row.JsonRow.Nested;
+import io.splashdam.pipeline.internal.row.JsonRow.Literal;
+import io.splashdam.pipeline.internal.row.JsonRow.Nested;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

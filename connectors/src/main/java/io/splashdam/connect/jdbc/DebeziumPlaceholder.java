@@ -2,7 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.internal.row.BadRowException;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

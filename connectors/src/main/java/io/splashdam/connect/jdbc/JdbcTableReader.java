@@ -6,7 +6,7 @@ import io.splashdam.connect.table.TableComparison;
 import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceOutput;
-import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.internal.row.BadRowException;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;

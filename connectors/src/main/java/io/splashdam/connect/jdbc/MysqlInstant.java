@@ -1,7 +1,7 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.connector.FieldType;
-import io.splashdam.pipeline.row.BadRowException;
+import io.splashdam.pipeline.internal.row.BadRowException;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

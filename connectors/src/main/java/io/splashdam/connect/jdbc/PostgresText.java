@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.pipeline.connector.FieldType.Kind;
-import io.splashdam.pipeline.row.BadRowException;
-import io.splashdam.pipeline.row.JsonRow;
-import io.splashdam.pipeline.row.JsonRow.Literal;
-import io.splashdam.pipeline.row.JsonRow.Nested;
+import io.splashdam.pipeline.internal.row.BadRowException;
+import io.splashdam.pipeline.internal.row.JsonRow;
+import io.splashdam.pipeline.internal.row.JsonRow.Literal;
+import io.splashdam.pipeline.internal.row.JsonRow.Nested;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.sql.Types;

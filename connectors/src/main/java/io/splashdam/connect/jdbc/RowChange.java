@@ -1,7 +1,7 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

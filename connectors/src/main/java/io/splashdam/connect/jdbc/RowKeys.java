@@ -1,6 +1,6 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,8 +1,8 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.connector.FieldType;
-import io.splashdam.pipeline.row.BadRowException;
-import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.internal.row.BadRowException;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -1,8 +1,8 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.row.BadRowException;
-import io.splashdam.pipeline.row.JsonRow;
-import io.splashdam.pipeline.row.RecordKey;
+import io.splashdam.pipeline.internal.row.BadRowException;
+import io.splashdam.pipeline.internal.row.JsonRow;
+import io.splashdam.pipeline.internal.row.RecordKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;

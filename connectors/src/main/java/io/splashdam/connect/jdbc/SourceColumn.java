@@ -1,8 +1,8 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.pipeline.row.BadRowException;
-import io.splashdam.pipeline.row.JsonRow;
-import io.splashdam.pipeline.row.JsonRow.Literal;
+import io.splashdam.pipeline.internal.row.BadRowException;
+import io.splashdam.pipeline.internal.row.JsonRow;
+import io.splashdam.pipeline.internal.row.JsonRow.Literal;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.ResultSet;

@@ -7,7 +7,7 @@ import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.RowSink;
 import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;

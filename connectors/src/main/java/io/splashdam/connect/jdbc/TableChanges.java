@@ -1,7 +1,7 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.connector.FieldType;
-import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.Replacement.Kind;
-import io.splashdam.pipeline.row.JsonRow;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.sql.SQLException;

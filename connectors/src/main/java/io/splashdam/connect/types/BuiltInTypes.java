@@ -1,12 +1,12 @@
 package io.splashdam.connect.types;
 
-import static io.splashdam.pipeline.definition.PipelineSettings.take;
-import static io.splashdam.pipeline.definition.PipelineSettings.usage;
+import static io.splashdam.pipeline.internal.graph.PipelineSettings.take;
+import static io.splashdam.pipeline.internal.graph.PipelineSettings.usage;
 
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector;
-import io.splashdam.pipeline.definition.ConnectorProperties;
-import io.splashdam.pipeline.definition.ConnectorTypes;
+import io.splashdam.pipeline.internal.graph.ConnectorProperties;
+import io.splashdam.pipeline.internal.graph.ConnectorTypes;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

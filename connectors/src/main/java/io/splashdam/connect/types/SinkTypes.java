@@ -6,7 +6,7 @@ import io.splashdam.connect.http.HttpSink;
 import io.splashdam.connect.http.HttpTarget;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.connector.SinkConnector;
-import io.splashdam.pipeline.definition.ConnectorProperties;
+import io.splashdam.pipeline.internal.graph.ConnectorProperties;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.DateTimeException;

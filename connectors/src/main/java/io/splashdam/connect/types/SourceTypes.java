@@ -16,7 +16,7 @@ import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.pipeline.connector.SourceConnector;
-import io.splashdam.pipeline.definition.ConnectorProperties;
+import io.splashdam.pipeline.internal.graph.ConnectorProperties;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import java.io.IOException;
 import java.io.Reader;

@@ -10,7 +10,7 @@ import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.task.PartitionHash;

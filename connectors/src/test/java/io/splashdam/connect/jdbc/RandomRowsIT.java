@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -13,7 +13,7 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.splashdam.connect.kill;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.LogFiles;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.splashdam.connect.kill;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.JsonLines;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Path;
 import java.util.Map;

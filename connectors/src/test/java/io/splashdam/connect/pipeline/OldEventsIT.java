@@ -14,7 +14,7 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RecalculateOptions;
-import io.splashdam.pipeline.expiry.BrokerRetention;
+import io.splashdam.pipeline.internal.expiry.BrokerRetention;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.pipeline.definition.PipelineConnectors;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.graph.PipelineConnectors;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;

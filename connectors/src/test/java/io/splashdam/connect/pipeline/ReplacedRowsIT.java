@@ -10,7 +10,7 @@ import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RunOptions;
-import io.splashdam.pipeline.reset.SavedStateFixture;
+import io.splashdam.pipeline.internal.reset.SavedStateFixture;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.reset.SavedStateFixture;
+import io.splashdam.pipeline.internal.reset.SavedStateFixture;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -18,7 +18,7 @@ import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.RunOptions;
-import io.splashdam.pipeline.task.SourceOffsets;
+import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;

@@ -8,7 +8,7 @@ import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RecalculateOptions;
-import io.splashdam.pipeline.task.TopicScan;
+import io.splashdam.pipeline.internal.task.TopicScan;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;

@@ -15,7 +15,7 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.connector.SinkConnector;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;

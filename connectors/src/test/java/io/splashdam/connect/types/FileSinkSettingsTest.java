@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.connector.SinkConnector;
-import io.splashdam.pipeline.definition.ConnectorProperties;
+import io.splashdam.pipeline.internal.graph.ConnectorProperties;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.HashMap;

@@ -8,7 +8,7 @@ import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSource;
 import io.splashdam.connect.jdbc.JdbcTableSource;
 import io.splashdam.pipeline.connector.InputReview;
-import io.splashdam.pipeline.definition.ConnectorProperties;
+import io.splashdam.pipeline.internal.graph.ConnectorProperties;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

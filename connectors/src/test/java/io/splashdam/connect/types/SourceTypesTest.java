@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
-import io.splashdam.pipeline.definition.ConnectorProperties;
-import io.splashdam.pipeline.definition.PipelineFile;
+import io.splashdam.pipeline.internal.graph.ConnectorProperties;
+import io.splashdam.pipeline.internal.graph.PipelineFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

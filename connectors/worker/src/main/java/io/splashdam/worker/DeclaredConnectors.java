@@ -1,7 +1,7 @@
 package io.splashdam.worker;
 
-import io.splashdam.pipeline.definition.PluginDefinition;
-import io.splashdam.pipeline.plugin.PluginErrors;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
+import io.splashdam.pipeline.internal.plugin.PluginErrors;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.splashdam.worker;
 
 import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
-import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.pipeline.internal.plugin.PluginWorker;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;

@@ -1,9 +1,9 @@
 package io.splashdam.worker;
 
-import io.splashdam.pipeline.definition.PluginDefinition;
-import io.splashdam.pipeline.plugin.PluginErrors;
-import io.splashdam.pipeline.plugin.PluginWorker;
-import io.splashdam.pipeline.plugin.Secrets;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
+import io.splashdam.pipeline.internal.plugin.PluginErrors;
+import io.splashdam.pipeline.internal.plugin.PluginWorker;
+import io.splashdam.pipeline.internal.plugin.Secrets;
 import jakarta.ws.rs.core.Response;
 import java.io.PrintStream;
 import java.net.URI;

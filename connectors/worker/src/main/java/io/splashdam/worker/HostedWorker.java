@@ -1,6 +1,6 @@
 package io.splashdam.worker;
 
-import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.pipeline.internal.plugin.PluginWorker;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

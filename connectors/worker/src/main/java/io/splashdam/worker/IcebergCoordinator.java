@@ -1,6 +1,6 @@
 package io.splashdam.worker;
 
-import io.splashdam.pipeline.plugin.PluginErrors;
+import io.splashdam.pipeline.internal.plugin.PluginErrors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

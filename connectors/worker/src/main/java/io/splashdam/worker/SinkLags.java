@@ -1,6 +1,6 @@
 package io.splashdam.worker;
 
-import io.splashdam.pipeline.definition.PluginDefinition;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.streams.engine.metrics.InputLags;
 import java.time.Duration;
 import java.util.HashMap;

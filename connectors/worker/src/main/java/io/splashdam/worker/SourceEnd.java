@@ -1,7 +1,7 @@
 package io.splashdam.worker;
 
-import io.splashdam.pipeline.definition.PluginDefinition;
-import io.splashdam.pipeline.plugin.PluginWorker;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
+import io.splashdam.pipeline.internal.plugin.PluginWorker;
 import io.splashdam.state.remedy.Remedy;
 import java.util.List;
 import java.util.Map;

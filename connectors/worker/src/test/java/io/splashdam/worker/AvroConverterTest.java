@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.splashdam.pipeline.plugin.PluginErrors;
+import io.splashdam.pipeline.internal.plugin.PluginErrors;
 import io.splashdam.schemas.client.MemoryRegistry;
 import io.splashdam.schemas.client.WireFormat;
 import io.splashdam.schemas.format.AvroSchema;

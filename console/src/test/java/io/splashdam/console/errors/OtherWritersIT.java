@@ -12,7 +12,7 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.console.Api;
 import io.splashdam.console.messages.Records;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -13,7 +13,7 @@ import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.console.Browser;
 import io.splashdam.pipeline.ConnectSettings;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import java.io.IOException;
 import java.net.URI;

@@ -11,7 +11,7 @@ import io.splashdam.connect.topic.TopicSource;
 import io.splashdam.console.Api;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
-import io.splashdam.pipeline.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;

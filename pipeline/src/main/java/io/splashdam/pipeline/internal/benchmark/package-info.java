@@ -1,0 +1,16 @@
+/**
+ * Measures how much load a user's pipeline can take, without touching its data or its targets (ADR 194).
+ *
+ * <pre>
+ *   Sample ─► Multiplier ─► Generator ─► the applications ─► LoadSinks           together the Sandbox
+ *                              ▲                │ committed offsets
+ *                            Phase              ▼
+ *           RateSearch ◄─► LoadDriver ◄─── Frontier ─► Observation, Usage ─► Trial ─► LoadResult
+ * </pre>
+ *
+ * Each generator runs on the thread of its source. Everything else belongs to the thread of the command.
+ */
+@NullMarked
+package io.splashdam.pipeline.internal.benchmark;
+
+import org.jspecify.annotations.NullMarked;

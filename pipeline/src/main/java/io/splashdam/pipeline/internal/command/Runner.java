@@ -1,0 +1,263 @@
+package io.splashdam.pipeline.internal.command;
+
+import io.splashdam.broker.local.LocalException;
+import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
+import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
+import io.splashdam.pipeline.internal.recalculate.Choices;
+import io.splashdam.pipeline.internal.runtime.RunSignals;
+import io.splashdam.shell.CommandFailure;
+import io.splashdam.shell.ExitCode;
+import io.splashdam.shell.Json;
+import io.splashdam.shell.Terminal;
+import io.splashdam.streams.DroppedRecords;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.errors.TopologyException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.kafka.common.config.ConfigException;
+
+/** Opens the log of a pipeline, and runs the pipeline until it ends, fails, or gets SIGTERM. Owned by the main thread. */
+final class Runner {
+    private final PipelineDefinition definition;
+
+    private final Consumer<PipelineRun> addService;
+
+    /** Specifies when a run ends. */
+    enum Goal {
+        /** It runs until a signal. */
+        SERVICE,
+        /** It processes all existing data, and closes the last windows. */
+        END,
+        /** It processes all existing data, and leaves the last windows to the next run. */
+        END_KEEPING_WINDOWS
+    }
+
+    Runner(PipelineDefinition definition) {
+        this(definition, run -> {});
+    }
+
+    Runner(PipelineDefinition definition, Consumer<PipelineRun> addService) {
+        this.definition = definition;
+        this.addService = addService;
+    }
+
+    /** Prints what a start would do. */
+    void plan(PlanReport report) {
+        try (var log = OpenedLog.forPlan(definition.settings());
+                var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
+            report.print(run.checks().plan(run.instance()));
+        } catch (RuntimeException e) {
+            throw withExitCode(e);
+        }
+    }
+
+    /** Keeps the results although a recalculation would change them, and prints what has been accepted. */
+    void accept(Terminal terminal, boolean isJson) {
+        try (var log = OpenedLog.of(definition.settings(), true);
+                var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
+            List<Difference> accepted = run.checks().accept(run.instance());
+            if (isJson) {
+                terminal.out().println(Json.line(accepted));
+            } else {
+                accepted.forEach(each -> terminal.out().println("accepted " + each.part() + ": " + each.reason()));
+            }
+            terminal.out().flush();
+            if (accepted.isEmpty()) {
+                terminal.err().println("there is nothing to accept");
+            }
+        } catch (RuntimeException e) {
+            throw withExitCode(e);
+        }
+    }
+
+    /**
+     * Runs the pipeline. Returns true if it has reached the end of its input, and false if a signal has stopped it.
+     *
+     * @throws PipelineException if a part has failed, or the results are incomplete
+     */
+    boolean run(Goal goal, RunReport report) {
+        return run(goal, report, any -> {});
+    }
+
+    /** Discards the results that a replay would change, and then runs like {@link #run(Goal, RunReport)}. */
+    boolean recalculate(RecalculateFlags flags, Goal goal, RunReport report) {
+        Choices choices = flags.choices();
+        return run(goal, report, run -> {
+            if (goal == Goal.SERVICE) {
+                run.checks().recalculateForService(run.instance(), choices);
+            } else if (run.checks().recalculate(run.instance(), choices).steps().isEmpty()
+                    && choices.resent().isEmpty()) {
+                report.onProgress(
+                        "No new change has been noticed, so the run only continues; --all recalculates everything.");
+            }
+        });
+    }
+
+    private boolean run(Goal goal, RunReport report, Consumer<PipelineRun> beforeStart) {
+        try (var stop = new StopRequest(definition)) {
+            // A source without an end is refused before the broker is opened.
+            var unused = goal == Goal.SERVICE ? null : definition.graph().once();
+            try (var log = OpenedLog.of(definition.settings(), false)) {
+                return new Launch(log, stop, report).runTo(goal, beforeStart);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
+        } catch (RuntimeException e) {
+            throw withExitCode(e);
+        }
+    }
+
+    static RuntimeException withExitCode(RuntimeException e) {
+        String message = String.valueOf(e.getMessage());
+        if (e instanceof IllegalArgumentException || e instanceof ConfigException) {
+            return CommandFailure.usage(message, "");
+        }
+        if (e instanceof io.splashdam.broker.config.ConfigException) {
+            return CommandFailure.usage("the embedded broker: " + message, "");
+        }
+        if (e instanceof StartFailure || e instanceof TopologyException || e instanceof LocalException) {
+            return new CommandFailure(ExitCode.FAILED, message, "");
+        }
+        return e instanceof UncheckedIOException ? new CommandFailure(ExitCode.CONFLICT, message, "") : e;
+    }
+
+    /** Adds the output and the signals of the command to a run. */
+    private final class Launch {
+        private final long beginNs = System.nanoTime();
+        private final RunProgress progress = new RunProgress(beginNs);
+        private final String where;
+        private final RunReport report;
+        private final PipelineRun run;
+
+        private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread thread = new Thread(task, "splashdam-progress");
+            thread.setDaemon(true);
+            return thread;
+        });
+        private boolean isOpen;
+
+        Launch(OpenedLog log, StopRequest stop, RunReport report) {
+            this.where = log.where();
+            this.report = report;
+            this.run = new PipelineRun(definition, log.connection(), stop.signals());
+            run.leaveFailureToCaller();
+            run.onOpen(this::onOpen);
+            addService.accept(run);
+        }
+
+        boolean runTo(Goal goal, Consumer<PipelineRun> beforeStart) throws InterruptedException {
+            Throwable reported = null;
+            try {
+                return runAndClose(goal, beforeStart);
+            } catch (PipelineException e) {
+                reported = e.getCause();
+                if (e.reason() == Reason.FAILED && run.instance().paused().hasFailedRecord()) {
+                    String what = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
+                    throw new PipelineException(Reason.FAILED, what + ". " + SkipOptions.REMEDY, reported);
+                }
+                throw e;
+            } finally {
+                run.instance().logOtherFailures(reported);
+            }
+        }
+
+        private boolean runAndClose(Goal goal, Consumer<PipelineRun> beforeStart) throws InterruptedException {
+            if (goal != Goal.SERVICE) {
+                progress.showWaits();
+            }
+            PipelineException incomplete = null;
+            boolean hasEnded = false;
+            try (run) {
+                report.looks().begin(run.instance().apps());
+                beforeStart.accept(run);
+                if (goal == Goal.SERVICE) {
+                    run.serve();
+                    run.awaitTermination();
+                } else {
+                    run.run(goal == Goal.END);
+                    hasEnded = true;
+                }
+            } catch (PipelineException e) {
+                if (e.reason() == Reason.INCOMPLETE) {
+                    incomplete = e;
+                } else if (e.reason() != Reason.STOPPED) {
+                    throw e;
+                }
+            } finally {
+                ticker.shutdownNow();
+                if (isOpen) {
+                    report.looks().end();
+                }
+            }
+            if (!run.hasStarted()) {
+                // A signal has stopped the recalculation that precedes the start.
+                return false;
+            }
+            // The last commit may have failed.
+            run.awaitTermination();
+            PipelineSummary summary = run.summary();
+            report.onEnd(summary, dropped());
+            if (incomplete != null) {
+                throw incomplete;
+            }
+            return hasEnded;
+        }
+
+        private void onOpen(String addresses) {
+            if (isOpen) {
+                // A recalculation has started a second run.
+                report.looks().begin(run.instance().apps());
+                return;
+            }
+            isOpen = true;
+            report.onOpen("running application.id=" + definition.id() + " " + where + addresses + " ms="
+                    + (System.nanoTime() - beginNs) / 1_000_000);
+            var unused = ticker.scheduleWithFixedDelay(this::showProgress, 1, 1, TimeUnit.SECONDS);
+        }
+
+        private void showProgress() {
+            report.looks().printNew();
+            String line = progress.line(run::summary, System.nanoTime());
+            if (line != null) {
+                report.onProgress(line);
+            }
+        }
+
+        /** The log has the first example and a remedy for each of these lines. */
+        private List<String> dropped() {
+            List<ManagedApplication> apps = run.instance().apps();
+            List<String> lines = new ArrayList<>();
+            for (int i = 0; i < apps.size(); i++) {
+                String name = apps.size() == 1
+                        ? ""
+                        : definition.graph().applications().get(i) + ": ";
+                for (DroppedRecords dropped : apps.get(i).streams().droppedRecords()) {
+                    lines.add(name + describe(dropped));
+                }
+            }
+            return lines;
+        }
+    }
+
+    /** Returns the line of the summary. Records that are late for a table or a result are not dropped. */
+    static String describe(DroppedRecords records) {
+        String verb = switch (records.cause()) {
+            case LATE_FOR_TABLE -> "joined";
+            case LATE_FOR_RESULT -> "processed";
+            default -> "dropped";
+        };
+        return verb + " records=" + records.count() + " cause="
+                + records.cause().id() + " operator=" + records.label();
+    }
+}

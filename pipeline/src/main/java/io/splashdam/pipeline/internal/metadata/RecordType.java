@@ -1,0 +1,52 @@
+package io.splashdam.pipeline.internal.metadata;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.pipeline.PipelineException;
+import java.util.function.Function;
+
+/**
+ * Describes one type of a pipeline's own records. A record has the key {@code TYPE/NAME}. docs/internals/formats.md lists the
+ * types. Immutable.
+ *
+ * @param id begins the keys, and contains no slash
+ */
+public record RecordType<T>(String id, int partition, Function<T, String> encoder, Function<String, T> decoder) {
+    /** The partition for the progress of connectors. Sources write to it with each commit, in their transactions. */
+    public static final int PROGRESS = 0;
+
+    /** The partition for all other records. Their readers neither wait for the commits of sources nor read them. */
+    static final int GENERAL = 1;
+
+    /** The name of the record, if a pipeline has at most one of a type. */
+    public static final String SINGLE = "";
+
+    private static final ObjectMapper JSON =
+            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    /** Returns a type that is stored as JSON, so that the names of the components are part of the format. */
+    public static <T extends Record> RecordType<T> of(String id, Class<T> type) {
+        return new RecordType<>(id, GENERAL, value -> JSON.valueToTree(value).toString(), json -> parse(json, type));
+    }
+
+    /** Returns a copy for records that a source writes in its transactions. */
+    public RecordType<T> inProgressPartition() {
+        return new RecordType<>(id, PROGRESS, encoder, decoder);
+    }
+
+    String key(String name) {
+        return id + "/" + name;
+    }
+
+    private static <T> T parse(String json, Class<T> type) {
+        try {
+            return JSON.readValue(json, type);
+        } catch (JsonProcessingException e) {
+            throw new PipelineException(
+                    PipelineException.Reason.CONFLICT,
+                    "the pipeline has the unknown record " + json + "; use the version of Splashdam that wrote it",
+                    e);
+        }
+    }
+}

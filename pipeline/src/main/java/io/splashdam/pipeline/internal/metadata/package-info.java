@@ -1,0 +1,15 @@
+/**
+ * Stores the records that a pipeline keeps for itself, in the topic {@code ID-splashdam-records} (ADR 222). A feature declares a
+ * {@link io.splashdam.pipeline.internal.metadata.RecordType} beside its Java record, and knows nothing of keys, formats or the topic.
+ *
+ * <pre>
+ *   sources, in their transactions ◄─► Snapshot ◄─► PipelineRecords ◄─► partition 0 ─► the engine follows the loads
+ *   starts, commands and users     ◄─► Snapshot ◄─► PipelineRecords ◄─► partition 1
+ * </pre>
+ *
+ * <p>The package has no threads.
+ */
+@NullMarked
+package io.splashdam.pipeline.internal.metadata;
+
+import org.jspecify.annotations.NullMarked;

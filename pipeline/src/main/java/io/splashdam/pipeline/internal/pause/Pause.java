@@ -1,0 +1,57 @@
+package io.splashdam.pipeline.internal.pause;
+
+import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.metrics.ThisProcess;
+import io.splashdam.streams.engine.operator.FailedRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes a failure that has paused a part. Immutable.
+ *
+ * @param record the record that can be skipped, or null
+ * @param isTemporary true if the part tries again by itself
+ * @param sinceMs the time of the first of the failures that have followed each other
+ * @param failedMs the time of the latest failure
+ * @param isAttempting true if the part has been resumed after a temporary failure, and may fail again
+ */
+record Pause(
+        SupervisedPart part,
+        String cause,
+        Throwable failure,
+        @Nullable FailedRecord record,
+        boolean isTemporary,
+        long sinceMs,
+        long failedMs,
+        boolean isAttempting) {
+    private static final long MAX_DELAY_MS = 10_000;
+
+    /** Returns true if a temporary failure is to be tried again. The delay is as long as the failures have lasted, up to 10 s. */
+    boolean isDue(long nowMs) {
+        return isTemporary && !isAttempting && Math.abs(nowMs - failedMs) >= Math.min(failedMs - sinceMs, MAX_DELAY_MS);
+    }
+
+    /** Returns true if an attempt has lasted long enough that the failure need no longer be shown. */
+    boolean isOver(long nowMs) {
+        return isAttempting && Math.abs(nowMs - failedMs) >= 2 * MAX_DELAY_MS;
+    }
+
+    Pause attempting() {
+        return new Pause(part, cause, failure, record, isTemporary, sinceMs, failedMs, true);
+    }
+
+    /** Returns the sentences that say how the part continues. */
+    String remedy() {
+        if (isTemporary) {
+            return "It tries again without a limit";
+        }
+        String skip = record == null
+                ? ""
+                : "To move the record to topic " + part.deadLetterTopic() + " and continue, use the console or "
+                        + Remedy.SKIP + ". ";
+        return skip + "When the cause is removed, use " + Remedy.RESUME + ", or start again";
+    }
+
+    PauseLog.Entry entry() {
+        return new PauseLog.Entry(ThisProcess.NAME, cause, sinceMs, isTemporary, record, part.deadLetterTopic());
+    }
+}

@@ -1,0 +1,72 @@
+package io.splashdam.pipeline.internal.plugin;
+
+import io.splashdam.broker.access.HttpUsers;
+import io.splashdam.broker.console.ConnectorReport;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Represents a distributed worker of Kafka Connect. Its methods are called one after the other, with its class loader as
+ * that of the thread. They may block, and end if the thread is interrupted.
+ */
+public interface PluginWorker {
+    /** The setting with further host names of the REST API, separated by commas. */
+    String HOST_NAMES = "rest.host.names";
+
+    /**
+     * Holds what a worker gets from its process.
+     *
+     * @param settings those of Kafka's worker. No other process that is alive may have the same {@code client.id}
+     * @param administrators who may use the REST API
+     * @param declared the connectors of a pipeline, which replace its stored ones; empty outside of a pipeline
+     */
+    record Context(
+            Map<String, String> settings,
+            HttpUsers administrators,
+            List<PluginDefinition> declared,
+            Secrets secrets,
+            Listener listener) {}
+
+    /**
+     * Describes the topics whose existing data a starting pipeline waits for.
+     *
+     * @param marks has each of these topics, with the headers that its records get meanwhile
+     * @param first the topics that are loaded for the first time
+     */
+    record Load(Map<String, Map<String, byte[]>> marks, Set<String> first, boolean isEnding) {
+        public static final Load NONE = new Load(Map.of(), Set.of(), false);
+    }
+
+    /** Called on the worker's threads. */
+    interface Listener {
+        /** Receives all connectors at regular intervals. */
+        void onReports(List<ConnectorReport> reports);
+
+        /** Called when a connector or one of its tasks fails in this process. */
+        void onConnectorFailure(String connector, Throwable cause);
+
+        /** Called when the worker as a whole has stopped working. */
+        void onFailure(Throwable cause);
+    }
+
+    /**
+     * Loads the plugins, binds the port and validates the declared connectors. Returns the URL of the REST API.
+     *
+     * @throws IllegalArgumentException if a setting is invalid
+     */
+    String open(Context context) throws Exception;
+
+    /** Stores the declared connectors and joins the other workers. Returns when requests are served, and the load has ended. */
+    void start(Load load) throws Exception;
+
+    /** Blocks until each declared source has been {@linkplain PluginDefinition#quietMs quiet}, and has been stopped. */
+    void endSources() throws Exception;
+
+    /** Blocks until the declared sinks have committed all records that their topics have now. */
+    void drain() throws Exception;
+
+    /** Commits, and stops whatever has been started. */
+    void stop();
+}

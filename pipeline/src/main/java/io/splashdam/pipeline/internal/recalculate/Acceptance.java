@@ -1,0 +1,92 @@
+package io.splashdam.pipeline.internal.recalculate;
+
+import io.splashdam.pipeline.Difference;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.connector.RepeatingSource;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.connector.RereadableSourceConnector;
+import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.provenance.Cause;
+import io.splashdam.pipeline.internal.provenance.Provenance;
+import io.splashdam.pipeline.internal.provenance.Reason;
+import io.splashdam.pipeline.internal.reset.Stopped;
+import io.splashdam.pipeline.internal.task.SourceOffsets;
+import io.splashdam.state.remedy.Remedy;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps the results of a pipeline, and forgets why a recalculation would change them. It can be repeated. */
+final class Acceptance {
+    private static final Reason ACCEPTED = new Reason(Cause.ACCEPTED, "an edit of its input has been accepted");
+
+    private Acceptance() {}
+
+    /** Returns the differences that have been accepted. */
+    static List<Difference> execute(Review review) {
+        if (review.isRecalculating()) {
+            throw new PipelineException(
+                    PipelineException.Reason.CONFLICT,
+                    "a recalculation has already deleted results; finish it with " + Remedy.RECALCULATE);
+        }
+        List<Part> feeds = review.editedFeeds();
+        if (!feeds.isEmpty()) {
+            // The start has asked only about these. The next run still follows its mirrors and its code.
+            acceptInputs(review, feeds);
+            return review.differences((part, cause) -> feeds.contains(part));
+        }
+        List<Part> sources = review.graph.parts().stream()
+                .filter(part -> part.source() != null
+                        && review.has(
+                                part,
+                                cause -> cause == Cause.CONFLICT || cause == Cause.NEWER_ROWS || cause == Cause.KEPT))
+                .toList();
+        acceptInputs(review, sources);
+        review.graph.parts().stream()
+                .filter(review::isTargetRemoved)
+                .forEach(sink -> acceptRemovedTarget(review, sink));
+        List<String> keys = review.graph.parts().stream().map(Part::key).toList();
+        review.changedEntries()
+                .update(Provenance.TYPE, keys, (key, entry) -> {
+                    Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
+                    boolean isMirror =
+                            sources.stream().anyMatch(source -> source.key().equals(key) && review.isMirror(source));
+                    return isMirror ? accepted.with(ACCEPTED) : accepted;
+                })
+                .write();
+        return review.differences(any -> true);
+    }
+
+    private static void acceptInputs(Review review, List<Part> sources) {
+        try (Stopped stopped = new Stopped(review.request, sources)) {
+            stopped.await();
+            stopped.fence();
+            sources.forEach(source -> acceptInput(review, source));
+        }
+    }
+
+    private static void acceptRemovedTarget(Review review, Part part) {
+        try {
+            if (part.sink() instanceof ReplacingSinkConnector sink) {
+                sink.acceptRemovedTarget(part.group(review.request.pipelineId()));
+            }
+        } catch (IOException e) {
+            throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void acceptInput(Review review, Part part) {
+        try {
+            Map<String, String> offsets = review.committed(part).offsets();
+            if (part.source() instanceof RepeatingSource repeating) {
+                offsets = repeating.acceptRepeats(offsets);
+            }
+            if (part.source() instanceof RereadableSourceConnector rereadable) {
+                offsets = rereadable.accept(review.originOf(part).context(offsets));
+            }
+            SourceOffsets.accept(review.records, part.id(), offsets);
+        } catch (IOException e) {
+            throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.splashdam.pipeline.internal.recalculate;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.graph.PipelineApplication;
+import io.splashdam.pipeline.internal.task.TopicScan;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the applications whose results reach some recipients, and how far they have read. Reads the log, and changes nothing. */
+final class Chain {
+    /** In the order of the pipeline. */
+    final List<PipelineApplication> applications;
+
+    private final Review review;
+    private final List<Recipient> recipients;
+    private final LogClient log;
+
+    Chain(Review review, List<Recipient> recipients) {
+        this.review = review;
+        this.recipients = recipients;
+        this.log = review.request.cluster().logClient();
+        Set<Part> all = recipients.stream()
+                .flatMap(recipient -> recipient.topics().stream())
+                .flatMap(topic -> review.graph.allWritersOf(topic).stream())
+                .filter(Part::isApplication)
+                .flatMap(last -> review.graph.upstream(last).stream())
+                .collect(Collectors.toSet());
+        this.applications =
+                review.graph.applications().stream().filter(all::contains).toList();
+    }
+
+    static Set<String> ids(Collection<PipelineApplication> applications) {
+        return applications.stream().map(Part::id).collect(Collectors.toSet());
+    }
+
+    /** Returns the topics that the chain reads, and that only sources and producers write. Global stores have no offsets. */
+    Set<String> inputs() {
+        Set<String> inputs = new TreeSet<>();
+        recipients.forEach(recipient -> inputs.addAll(recipient.topics()));
+        applications.forEach(part -> inputs.addAll(part.inputsWithOffsets()));
+        inputs.removeIf(topic -> review.graph.allWritersOf(topic).stream()
+                .anyMatch(part -> part.isApplication() || topic.equals(part.deadLetterTopic())));
+        return inputs;
+    }
+
+    /** Returns the greatest committed offsets of the inputs. Those that have never been read are missing. */
+    Map<String, List<Long>> processed() {
+        Map<TopicPartition, Long> present = new HashMap<>();
+        applications.forEach(part -> addGreatest(log.latestCommittedOffsets(part.id()), present));
+        recipients.forEach(recipient -> addGreatest(recipient.offsets(log), present));
+        // A renamed application has no offsets of its own.
+        Map<TopicPartition, Long> former = new HashMap<>();
+        review.removed(Part.Kind.APPLICATION)
+                .forEach(part -> addGreatest(log.latestCommittedOffsets(part.id()), former));
+
+        Map<String, List<Long>> processed = new TreeMap<>();
+        for (String topic : inputs()) {
+            Stream.of(present, former)
+                    .filter(offsets -> has(offsets, topic))
+                    .findFirst()
+                    .ifPresent(offsets -> processed.put(topic, inOrder(offsets, topic)));
+        }
+        return processed;
+    }
+
+    /** Returns the event time that records on their way held at the last commits, by topic. No later window had been closed. */
+    Map<String, Long> heldMs() {
+        Map<String, Long> heldMs = new TreeMap<>();
+        applications.forEach(part -> log.latestCommits(part.id())
+                .forEach((partition, commit) ->
+                        commit.heldMs().ifPresent(timeMs -> heldMs.merge(partition.topic(), timeMs, Math::min))));
+        return heldMs;
+    }
+
+    /** Returns {@link Boundary#clocks}. */
+    Map<String, Map<String, Long>> clocks() {
+        Map<String, Map<String, Long>> clocks = new TreeMap<>();
+        applications.forEach(
+                part -> clocks.put(part.id(), new StoredApplication(log, part.id()).contributionOfClock()));
+        return clocks;
+    }
+
+    private static void addGreatest(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> greatest) {
+        offsets.forEach((partition, offset) -> greatest.merge(partition, offset, Math::max));
+    }
+
+    static boolean has(Map<TopicPartition, Long> offsets, String topic) {
+        return offsets.keySet().stream().anyMatch(partition -> partition.topic().equals(topic));
+    }
+
+    private List<Long> inOrder(Map<TopicPartition, Long> offsets, String topic) {
+        return partitions(log, topic)
+                .map(partition -> offsets.getOrDefault(partition, 0L))
+                .toList();
+    }
+
+    static Stream<TopicPartition> partitions(LogClient log, String topic) {
+        return IntStream.range(0, log.partitionCount(topic)).mapToObj(number -> new TopicPartition(topic, number));
+    }
+
+    /** Returns the last stable offset of each partition. */
+    static List<Long> ends(LogClient log, String topic) {
+        return partitions(log, topic).map(log::endOffset).toList();
+    }
+
+    /** Counts the records from some offsets to some ends. Their difference would include the transaction markers. */
+    static long count(LogClient log, String topic, Map<TopicPartition, Long> from, List<Long> ends) {
+        LongAdder count = new LongAdder();
+        new TopicScan(log, topic)
+                .read(
+                        number -> from.getOrDefault(new TopicPartition(topic, number), 0L),
+                        ends,
+                        (partition, offset, row) -> count.increment());
+        return count.sum();
+    }
+}

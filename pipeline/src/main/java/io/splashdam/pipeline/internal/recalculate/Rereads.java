@@ -1,0 +1,96 @@
+package io.splashdam.pipeline.internal.recalculate;
+
+import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.reread.InputTopic;
+import io.splashdam.pipeline.internal.reread.OriginComparison;
+import io.splashdam.pipeline.internal.reread.TopicRewrite;
+import io.splashdam.pipeline.internal.runtime.PipelineInstance;
+import io.splashdam.pipeline.internal.runtime.RowTimes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Plans and executes the part of a recalculation in which sources read their origins again. Used by one thread. */
+final class Rereads {
+
+    private final Review review;
+    private final Map<Part, OriginComparison> comparisons = new LinkedHashMap<>();
+    private final List<Obstacle> obstacles = new ArrayList<>();
+
+    /** Compares the origins of some sources with their topics, and changes nothing. */
+    Rereads(Review review, List<Part> sources) {
+        this.review = review;
+        for (Part source : sources) {
+            review.input(source).orElseThrow().obstacles().forEach(text -> addObstacle(source.toString(), text, true));
+            try {
+                OriginComparison comparison = review.comparison(source);
+                comparisons.put(source, comparison);
+                comparison.loss().ifPresent(text -> addObstacle(source.toString(), text, true));
+            } catch (IOException e) {
+                addObstacle(source.toString(), String.valueOf(e.getMessage()), false);
+            }
+        }
+    }
+
+    private void addObstacle(String name, String reason, boolean canBeAllowed) {
+        obstacles.add(new Obstacle(name, reason, canBeAllowed));
+    }
+
+    List<Obstacle> obstacles() {
+        return obstacles;
+    }
+
+    /** Returns true if a topic has nothing to keep, so that it can be deleted and created again. */
+    boolean replacesAll(String topic) {
+        InputTopic input = review.topic(topic);
+        return review.graph.writersOf(topic).stream().allMatch(comparisons::containsKey)
+                && !input.isBeingRewritten()
+                && OriginComparison.replaceAll(comparisonsOf(topic), input);
+    }
+
+    /** Returns why a topic cannot keep some records and lose others. */
+    Optional<Obstacle> obstacleToRewriting(String topic) {
+        Map<String, String> settings = review.request.cluster().logClient().topicSettings(topic);
+        if (settings.getOrDefault("cleanup.policy", "delete").contains("delete")) {
+            return Optional.empty();
+        }
+        String reason = "no record can be deleted from it; give it retention.ms=-1 and cleanup.policy=compact,delete";
+        return Optional.of(new Obstacle("topic." + topic, reason, false));
+    }
+
+    /** Returns the obstacles of a topic for which it matters when its records arrived. A changed record counts as a new one. */
+    List<Obstacle> obstaclesToOrder(String topic) {
+        String effect =
+                ", and would count as new: their results are sent again, and they get the present rows of tables";
+        return review.graph.writersOf(topic).stream()
+                .flatMap(source -> Stream.ofNullable(comparisons.get(source))
+                        .flatMap(comparison -> comparison.manyChanges().stream())
+                        .map(text -> new Obstacle(source.toString(), text + effect, true)))
+                .toList();
+    }
+
+    String describe(Part source) {
+        OriginComparison comparison = comparisons.get(source);
+        return comparison == null ? review.input(source).orElseThrow().input() : comparison.describe();
+    }
+
+    void rewrite(String topic, PipelineInstance instance) throws InterruptedException {
+        new TopicRewrite(
+                        review.topic(topic),
+                        comparisonsOf(topic),
+                        RowTimes.ofFirstRows(review.inputKinds, topic),
+                        new TopicBookmarks(review, topic))
+                .run(instance);
+    }
+
+    private List<OriginComparison> comparisonsOf(String topic) {
+        return review.graph.writersOf(topic).stream()
+                .flatMap(source -> Stream.ofNullable(comparisons.get(source)))
+                .toList();
+    }
+}

@@ -1,0 +1,67 @@
+package io.splashdam.pipeline.internal.recalculate;
+
+import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.reread.Bookmarks;
+import io.splashdam.pipeline.internal.runtime.RunBoundaries;
+import io.splashdam.streams.engine.log.LogClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Collects the offsets of an input topic that a replay needs: how far each application had processed it, the {@link Boundary} of
+ * effects, and the boundaries between the runs.
+ */
+record TopicBookmarks(Review review, String topic) implements Bookmarks {
+
+    private static final String BOUNDARY = "boundary";
+
+    @Override
+    public Map<String, List<Long>> read() {
+        Map<String, List<Long>> all =
+                new TreeMap<>(RunBoundaries.entriesOf(topic, log().topicId(topic), review.records));
+        Boundary.read(review.records)
+                .flatMap(boundary -> boundary.of(topic))
+                .ifPresent(offsets -> all.put(BOUNDARY, offsets));
+        for (String id : applicationIds()) {
+            List<Long> processed = review.request.cluster().application(id).processed(topic);
+            if (processed.stream().anyMatch(offset -> offset > 0)) {
+                all.put(keyOf(id), processed);
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public void write(Map<String, List<Long>> moved) {
+        RunBoundaries.move(moved, review.records);
+        Boundary.read(review.records)
+                .filter(any -> moved.containsKey(BOUNDARY))
+                .ifPresent(boundary -> boundary.with(topic, Objects.requireNonNull(moved.get(BOUNDARY)))
+                        .write(review.records));
+        for (String id : applicationIds()) {
+            List<Long> offsets = moved.get(keyOf(id));
+            if (offsets != null) {
+                review.request.cluster().application(id).setProcessed(topic, offsets);
+            }
+        }
+    }
+
+    /** Returns the ids of all applications. One that has been removed, or reads another topic now, may have processed this one. */
+    private List<String> applicationIds() {
+        return Stream.concat(
+                        review.graph.applications().stream().map(Part::id),
+                        review.removed(Part.Kind.APPLICATION).stream().map(RemovedPart::id))
+                .toList();
+    }
+
+    private static String keyOf(String applicationId) {
+        return Part.Kind.APPLICATION.keyPrefix() + applicationId;
+    }
+
+    private LogClient log() {
+        return review.request.cluster().logClient();
+    }
+}

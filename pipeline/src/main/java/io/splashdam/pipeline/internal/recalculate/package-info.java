@@ -1,0 +1,17 @@
+/**
+ * Finds out whether a replay of the log would change the results of a pipeline, and replays it (ADRs 184 and 210). Used by the thread that
+ * starts the pipeline.
+ *
+ * <pre>
+ *   Part: the present code ──┐                ┌─► warnings, summary, console
+ *   PipelineRecords ───────────┼─► Review ──────┼─► RecalculationPlan ─► Recalculator: a reset, and sinks that replace their targets
+ *   sources: their files ────┘                └─► Acceptance
+ * </pre>
+ *
+ * {@link io.splashdam.pipeline.internal.recalculate.ResultChecks} takes these steps before and after a run. {@code Effects} and {@code Replay}
+ * keep sinks from sending old results again (ADR 216).
+ */
+@NullMarked
+package io.splashdam.pipeline.internal.recalculate;
+
+import org.jspecify.annotations.NullMarked;

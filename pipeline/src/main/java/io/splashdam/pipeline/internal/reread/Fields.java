@@ -1,0 +1,33 @@
+package io.splashdam.pipeline.internal.reread;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.pipeline.connector.SourceRecord;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Splits the values of records into fields. */
+final class Fields {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private Fields() {}
+
+    /** Returns the text of each field in their order, or none unless the value is a JSON object. */
+    static Map<String, String> of(SourceRecord record) {
+        byte[] value = record.value();
+        Map<String, String> fields = new LinkedHashMap<>();
+        try {
+            JsonNode object = value == null ? null : JSON.readTree(value);
+            if (object != null) {
+                object.properties()
+                        .forEach(field ->
+                                fields.put(field.getKey(), field.getValue().toString()));
+            }
+            return fields;
+        } catch (IOException notJson) {
+            return Map.of();
+        }
+    }
+}

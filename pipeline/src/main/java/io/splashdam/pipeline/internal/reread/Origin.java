@@ -1,0 +1,44 @@
+package io.splashdam.pipeline.internal.reread;
+
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceHistory;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+
+/**
+ * Reads the files or the table of a source outside its task, and writes nothing to the log. Immutable.
+ *
+ * @param isTable true if the topic is only read as a table
+ */
+public record Origin(ConnectorDefinition source, boolean isTable, SourceHistory history) {
+    private static final long BYTES_PER_POLL = 1 << 20;
+
+    /** Returns the parameters for reading the input that follows some offsets to its end. */
+    public SourceConnector.Context context(Map<String, String> offsets) {
+        return new SourceConnector.Context(source.name(), offsets, true, isTable, history, () -> {});
+    }
+
+    /** Passes the records that follow some offsets to a receiver. Input that cannot be parsed is left out. */
+    void read(Map<String, String> offsets, Consumer<SourceRecord> receiver) throws IOException {
+        var output = new DryReading(receiver);
+        try (Source open = Objects.requireNonNull(source.source()).open(context(offsets))) {
+            boolean hasBacklog = true;
+            while (hasBacklog) {
+                hasBacklog = open.poll(output, BYTES_PER_POLL);
+            }
+        }
+    }
+
+    /** Returns true if records follow some offsets. */
+    public boolean hasRecords(Map<String, String> offsets) throws IOException {
+        var count = new LongAdder();
+        read(offsets, any -> count.increment());
+        return count.sum() > 0;
+    }
+}

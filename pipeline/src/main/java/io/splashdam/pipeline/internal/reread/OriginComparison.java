@@ -1,0 +1,200 @@
+package io.splashdam.pipeline.internal.reread;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the records that a source has in its topic with those that its origin has now. It reads both once, and changes nothing.
+ * It needs 8 bytes of heap for each record of the origin, and twice as much if records are replaced by their keys. Used by one thread.
+ */
+public final class OriginComparison {
+
+    /** A source may lose this many records without a question. */
+    private static final int HARMLESS_RECORDS = 100;
+
+    /** It may also lose one in this many. */
+    private static final int HARMLESS_SHARE = 10;
+
+    /** Corrections are found only for this many of the records that are gone, because these are held on the heap. */
+    private static final int MAX_GONE_RECORDS = 100_000;
+
+    private final Origin origin;
+    private final ConnectorDefinition source;
+    private final InputTopic topic;
+    private final InputReview review;
+    private final boolean isTable;
+
+    private final RecordBag present = new RecordBag();
+    private final RecordBag presentKeys = new RecordBag();
+
+    /** The keys of the rows that the table has from this source. Earlier versions and deleted rows do not count. */
+    private final Set<Long> rows = new HashSet<>();
+
+    /** The first of the records that are gone. */
+    private final List<SourceRecord> goneRecords = new ArrayList<>();
+
+    /** Null until the first record of the origin has been read. */
+    private @Nullable SameRecords same;
+
+    private long replaced;
+    private long gone;
+    private long others;
+
+    private OriginComparison(Origin origin, InputReview review, InputTopic topic) {
+        this.topic = topic;
+        this.origin = origin;
+        this.source = origin.source();
+        this.review = review;
+        this.isTable = origin.isTable();
+    }
+
+    /** @throws IOException if the origin cannot be read */
+    public static OriginComparison of(Origin origin, InputReview review, InputTopic topic) throws IOException {
+        var comparison = new OriginComparison(origin, review, topic);
+        origin.read(review.offsets(), comparison::onPresent);
+        topic.readHistory((offset, record) -> comparison.onStored(record));
+        return comparison;
+    }
+
+    private void onPresent(SourceRecord record) {
+        if (record.value() == null) {
+            // A source that keeps its keys repeats the deletions of rows.
+            return;
+        }
+        if (same == null) {
+            same = topic.first(stored -> stored.value() != null && isSelected(stored))
+                    .map(stored -> SameRecords.inColumnsOf(stored, record))
+                    .orElse(SameRecords.EQUAL);
+        }
+        present.add(same.hash(record));
+        if (review.kind() == InputReview.Kind.KEYED_FEED) {
+            presentKeys.add(keyOf(record));
+        }
+    }
+
+    private void onStored(SourceRecord record) {
+        if (!isReplaced(record)) {
+            others++;
+        } else if (record.value() == null) {
+            rows.remove(keyOf(record));
+        } else {
+            replaced++;
+            if (present.take(columns().hash(record)) < 0 && ++gone <= MAX_GONE_RECORDS) {
+                goneRecords.add(record);
+            }
+            if (isTable) {
+                rows.add(keyOf(record));
+            }
+        }
+    }
+
+    private SameRecords columns() {
+        return same == null ? SameRecords.EQUAL : same;
+    }
+
+    /** Returns which records are the same event. Reads the origin once more if some may have been corrected. */
+    SameRecords sameRecords() {
+        if (isTable || gone == 0 || present.left() == 0) {
+            return columns();
+        }
+        var corrections = new Corrections(goneRecords, columns());
+        try {
+            origin.read(
+                    review.offsets(),
+                    record -> corrections.onPresent(
+                            record, present.isLeft(columns().hash(record))));
+        } catch (IOException e) {
+            throw new PipelineException(PipelineException.Reason.FAILED, source + ": " + e.getMessage(), e);
+        }
+        return columns().withCorrections(corrections.pairs());
+    }
+
+    private static long keyOf(SourceRecord record) {
+        return RecordBag.hash(record.key(), null);
+    }
+
+    /** Returns true if the new reading takes the place of a record of the topic. */
+    boolean isReplaced(SourceRecord record) {
+        return isSelected(record)
+                && (review.kind() != InputReview.Kind.KEYED_FEED || presentKeys.contains(keyOf(record)));
+    }
+
+    /** After an interrupted rewrite, only its marks show which old records the source had selected. */
+    private boolean isSelected(SourceRecord record) {
+        CopyHeader copy = CopyHeader.of(record.headers());
+        return (copy != null && copy.isReplaced()) || review.isReplaced().test(record);
+    }
+
+    ConnectorDefinition source() {
+        return source;
+    }
+
+    boolean isTable() {
+        return isTable;
+    }
+
+    /** Returns the offsets from which the source reads its origin again. */
+    Map<String, String> offsets() {
+        return review.offsets();
+    }
+
+    /** Returns true if the new readings of some sources of one topic replace all its records. */
+    public static boolean replaceAll(List<OriginComparison> sources, InputTopic topic) {
+        if (sources.size() == 1) {
+            return sources.get(0).others == 0;
+        }
+        var kept = new LongAdder();
+        topic.readHistory(
+                (offset, record) -> kept.add(sources.stream().anyMatch(each -> each.isReplaced(record)) ? 0 : 1));
+        return kept.sum() == 0;
+    }
+
+    /** Describes a loss that the user has to allow, without a final period. */
+    public Optional<String> loss() {
+        if (review.kind() == InputReview.Kind.KEYED_FEED) {
+            return Optional.of(gone)
+                    .filter(count -> count > 0)
+                    .map(count -> count(count, "earlier version") + " of its rows would be lost");
+        }
+        long before = isTable ? rows.size() : replaced;
+        long fewer = before - present.size();
+        boolean hasShrunk = fewer > 0 && (present.size() == 0 || isMany(fewer, before));
+        return hasShrunk
+                ? Optional.of("it has " + count(present.size(), "record") + " instead of " + before + ", so " + fewer
+                        + " would be lost")
+                : Optional.empty();
+    }
+
+    /** Says so if many events have another form now, for example because an export has another format of times. */
+    public Optional<String> manyChanges() {
+        long changed = Math.min(gone, present.left());
+        return !isTable && isMany(changed, replaced)
+                ? Optional.of(changed + " of its " + replaced + " records have changed")
+                : Optional.empty();
+    }
+
+    private static boolean isMany(long count, long total) {
+        return count > HARMLESS_RECORDS && count > total / HARMLESS_SHARE;
+    }
+
+    /** Returns a text such as {@code 3 files with 1.2 MB: 1 record gone, 2 new}. */
+    public String describe() {
+        return review.input() + ": " + count(gone, "record") + " gone, " + present.left() + " new"
+                + (others == 0 ? "" : "; " + count(others, "other record") + " of topic " + source.topic() + " kept");
+    }
+
+    private static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

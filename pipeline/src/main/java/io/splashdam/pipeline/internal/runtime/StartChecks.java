@@ -1,0 +1,133 @@
+package io.splashdam.pipeline.internal.runtime;
+
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelinePlan;
+import io.splashdam.pipeline.Recalculation;
+import io.splashdam.pipeline.internal.graph.PartGraph;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
+import io.splashdam.pipeline.internal.graph.TopicDefinition;
+import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.app.StartPreview;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
+import io.splashdam.streams.engine.plan.StartFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks the topics and the applications of an instance that has not started, and creates the missing topics. Used by one thread. */
+public final class StartChecks {
+    private static final Logger log = LoggerFactory.getLogger(StartChecks.class);
+
+    private final PipelineInstance instance;
+
+    private final PartGraph parts;
+
+    private final LogClient logClient;
+
+    public StartChecks(PipelineInstance instance) {
+        this.instance = instance;
+        this.parts = instance.definition().graph();
+        this.logClient = instance.logClient();
+    }
+
+    public void warnOfUnusedSettings() {
+        PipelineDefinition definition = instance.definition();
+        if (parts.applications().isEmpty()) {
+            definition.settings().shared().keySet().stream()
+                    .filter(key -> !key.equals("application.id") && !key.equals("state.dir"))
+                    .filter(key -> !HttpServers.SETTINGS.contains(key)
+                            && !definition.clientSettings().containsKey(key))
+                    .forEach(key -> log.warn(
+                            "{} has no effect without an application; the settings of a connector begin with"
+                                    + " source.NAME. or sink.NAME.",
+                            key));
+        }
+    }
+
+    /** Returns what a start would do. Changes nothing. */
+    public PipelinePlan plan() {
+        return PlanPreview.of(instance, previews());
+    }
+
+    /** Adds the kept input, the skips, and the refusal for the targets of another log, to a plan. */
+    public PipelinePlan complete(PipelinePlan plan) {
+        Optional<PipelineException> refusal = instance.targetOwner().refusal(parts.sinks());
+        Recalculation recalculation = refusal.isPresent() ? Recalculation.NONE : plan.recalculation();
+        return new PipelinePlan(
+                plan.applications(),
+                plan.states(),
+                recalculation,
+                plan.isRecalculatedAtStart() && refusal.isEmpty(),
+                new InputReport(parts, keptInput(), logClient).describe(recalculation, System.currentTimeMillis()),
+                instance.paused().skips(),
+                refusal.isPresent() ? refusal.get() : plan.refusal());
+    }
+
+    /** Returns the ids of the applications whose topologies do not match their state, or that seem renamed. Changes nothing. */
+    public Set<String> conflicts() {
+        Map<String, Integer> planned = partitionCounts(TopicPlan.creatableTopics(parts, logClient));
+        Stream<String> changed = instance.apps().stream()
+                .filter(app -> app.preview(planned).hasConflicts())
+                .map(ManagedApplication::id);
+        return Stream.concat(changed, new RenameCheck(parts, logClient).renamed())
+                .collect(Collectors.toSet());
+    }
+
+    /** Runs all checks, and then creates the missing topics. A refusal leaves the log unchanged. */
+    void checkAndCreateTopics(boolean isService) {
+        List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
+        if (!parts.plugins().isEmpty()) {
+            // Unlike our own sources, plugins do not notice that an unfinished reset has emptied their topics.
+            new StoredApplication(logClient, parts.id()).expectNothingPending();
+        }
+        try {
+            instance.apps().forEach(app -> app.check(partitionCounts(missing)));
+        } catch (StartFailure e) {
+            if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
+                PlanPreview.throwConflicts(parts, previews(), Remedy.recalculate(isService));
+            }
+            throw e;
+        }
+        new RenameCheck(parts, logClient).verify();
+        create(missing);
+    }
+
+    private List<StartPreview> previews() {
+        Map<String, Integer> planned = partitionCounts(TopicPlan.missingTopics(parts, logClient));
+        new RenameCheck(parts, logClient).verify();
+        return instance.apps().stream().map(app -> app.preview(planned)).toList();
+    }
+
+    /** Joined topics either all have a number of partitions, or all get the default of the brokers. */
+    private static Map<String, Integer> partitionCounts(List<TopicDefinition> topics) {
+        return topics.stream()
+                .collect(Collectors.toMap(TopicDefinition::name, topic -> Math.max(1, topic.partitions())));
+    }
+
+    private void create(List<TopicDefinition> missing) {
+        instance.records().create();
+        KeptInput kept = keptInput();
+        kept.beforeCreating(missing, System.currentTimeMillis());
+        for (TopicDefinition topic : missing) {
+            Map<String, String> settings = kept.brokers().forNewTopic(LogClient.forEventTimes(topic.settings()));
+            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), settings);
+            // An embedded broker logs it itself.
+            if (logClient.host() == null) {
+                log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
+            }
+        }
+        kept.apply(System.currentTimeMillis());
+        new InputReport(parts, kept, logClient).findings().forEach(finding -> log.warn("{}", finding));
+    }
+
+    private KeptInput keptInput() {
+        return new KeptInput(parts, instance.definition().settings().keepInput(), logClient);
+    }
+}

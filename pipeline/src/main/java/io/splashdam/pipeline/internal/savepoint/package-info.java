@@ -1,0 +1,12 @@
+/**
+ * Copies the state of stopped applications, for a savepoint or a rescale (ADRs 159 and 160). Used by the caller's thread.
+ *
+ * <pre>
+ *   Savepoint ─► Archive in a directory ─► Restore ─┬─► Copier installs the state
+ *   Rescale   ─► Archive in a topic ────────────────┘
+ * </pre>
+ */
+@NullMarked
+package io.splashdam.pipeline.internal.savepoint;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,424 @@
+package io.splashdam.pipeline.internal.task;
+
+import io.splashdam.pipeline.ConnectSettings;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.metadata.PipelineRecords;
+import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.task.Outputs;
+import io.splashdam.streams.engine.task.Outputs.TopicOutput;
+import io.splashdam.streams.engine.time.LoadHeader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies records from a source to a topic. Records, source offsets and dead letters are written in one transaction, so
+ * that each record is copied exactly once. A second instance with the same name fences the first one, whose next commit
+ * fails. Only the instances of a {@link Receiver} write at the same time.
+ */
+public final class SourceTask extends ConnectorTask implements SourceOutput {
+    private static final Logger log = LoggerFactory.getLogger(SourceTask.class);
+    private static final int RECORD_OVERHEAD_BYTES = 32;
+    private static final int MAX_SHOWN_OFFSETS = 3;
+
+    private final String applicationId;
+    private final String topic;
+    private final SourceConnector connector;
+    private final boolean isTable;
+    private final String system;
+    private final LogClient logClient;
+    private final PipelineRecords pipelineRecords;
+    private final SourceOffsets offsets;
+    private final SourceLoads loads;
+    private final DeadLetters deadLetters;
+
+    private final EarlierLetters earlierLetters;
+    private final Row row = Row.reusable();
+
+    /** Null unless clients send the records. */
+    final @Nullable Reception reception;
+
+    private @Nullable OutputTransaction transaction;
+    private @Nullable Source source;
+    private volatile String position = "";
+    private String topicId = "";
+    /** Null unless the source copies the rows of a joined table. */
+    private volatile @Nullable Supplier<List<Header>> marks;
+
+    private List<Header> pendingMarks = List.of();
+    private boolean hasReadMarks;
+    private volatile boolean hasCopiedExistingInput;
+
+    private volatile boolean isCurrent;
+
+    /** What the last poll has returned. */
+    private boolean hasBacklog;
+
+    /** True after the last poll of a source that is read once. */
+    private boolean hasEnded;
+
+    /** True if the source has been opened at its beginning, or within a load. A later load has recorded its later rows already. */
+    private boolean mayBeInFirstLoad;
+
+    private long pendingBytes;
+    private long pendingRecords;
+    private long pendingRejected;
+    private long firstPendingMs;
+
+    public SourceTask(
+            String applicationId,
+            String name,
+            String topic,
+            SourceConnector connector,
+            boolean isTable,
+            LogClient logClient,
+            ConnectSettings settings,
+            InstantSource clock,
+            RandomGenerator random) {
+        super(name, settings, clock, random);
+        this.applicationId = applicationId;
+        this.topic = topic;
+        this.connector = connector;
+        this.isTable = isTable;
+        this.system = connector.system();
+        this.logClient = logClient;
+        this.pipelineRecords = new PipelineRecords(logClient, applicationId);
+        this.offsets = new SourceOffsets(pipelineRecords, name);
+        this.loads = new SourceLoads(applicationId, name, clock);
+        this.deadLetters = new DeadLetters("source", this);
+        this.earlierLetters = new EarlierLetters(logClient, name);
+        this.reception =
+                connector instanceof Receiver.Factory factory ? new Reception(factory, this, topic, logClient) : null;
+        if (reception != null) {
+            // A receiver has no existing data for which a start could wait.
+            hasCopiedExistingInput = true;
+        }
+    }
+
+    @Override
+    boolean isSource() {
+        return true;
+    }
+
+    @Override
+    Ends ends() {
+        return new Ends(system, List.of(topic), "", position);
+    }
+
+    @Override
+    @Nullable
+    Election joinElection() {
+        return reception != null ? reception.joinElection() : logClient.election(applicationId + "-source-" + name);
+    }
+
+    @Override
+    Runnable showPresence() {
+        return logClient.showPresence(applicationId + "-source-" + name);
+    }
+
+    @Override
+    void open() throws IOException {
+        earlierLetters.forget();
+        clearPending();
+        pipelineRecords.create();
+        Map<String, String> topicConfig = new HashMap<>(settings.topicConfig());
+        if (connector.traits().contains(SourceConnector.Trait.COMPACTED)) {
+            topicConfig.putIfAbsent("cleanup.policy", "compact");
+        }
+        logClient.createTopicIfAbsent(topic, settings.topicPartitions(), LogClient.forEventTimes(topicConfig));
+        String deadLetterTopic = settings.deadLetterTopic();
+        if (deadLetterTopic != null) {
+            logClient.createTopicIfAbsent(
+                    deadLetterTopic, 1, LogClient.forEventTimes(settings.deadLetterTopicConfig()));
+        }
+        OutputTransaction opened = reception != null
+                ? reception.transaction(applicationId, "source-" + name)
+                : logClient.transaction(applicationId, "source-" + name);
+        transaction = opened;
+        opened.open();
+        // Read the offsets after the transaction is open: from then on, no other instance can change them.
+        Map<String, String> committed = offsets.read(this::shouldRun, clock.millis());
+        if (reception == null && !offsets.hasPosition() && logClient.hasRecords(topic)) {
+            log.warn(
+                    "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
+                            + " or its pipeline was renamed, the topic gets its records twice; in that case use"
+                            + " {}",
+                    name,
+                    topic,
+                    Remedy.reread(name).toString());
+        }
+        topicId = logClient.topicId(topic);
+        Map<String, String> valid = offsets.validFor(topic, topicId, committed);
+        loads.resume(offsets.load());
+        mayBeInFirstLoad = valid.isEmpty() || offsets.load().isOpen();
+        var context = new SourceConnector.Context(
+                name, valid, settings.isOnce(), isTable, new TopicHistory(logClient, topic), this::unpark);
+        source = reception != null ? reception.receiver().open() : connector.open(context);
+        hasBacklog = reception == null;
+        isCurrent = !hasBacklog;
+        hasEnded = false;
+        show(valid);
+    }
+
+    private void show(Map<String, String> committed) {
+        String text = committed.entrySet().stream()
+                .map(offset -> connector.position(offset.getKey(), offset.getValue()))
+                .filter(each -> !each.isEmpty())
+                .limit(MAX_SHOWN_OFFSETS)
+                .collect(Collectors.joining("; "));
+        if (!text.isEmpty()) {
+            position = text;
+        }
+    }
+
+    @Override
+    boolean work() throws IOException {
+        Source open = source();
+        long before = pendingBytes;
+        boolean hadChanged = offsets.hasChanged();
+        if (hasBacklog) {
+            beginLoad();
+        }
+        hasBacklog = open.poll(this, Math.min(settings.commitBytes(false), maxCommitBytes() - pendingBytes));
+        isCurrent = isCurrent && !hasBacklog;
+        hasEnded = settings.isOnce() && !hasBacklog;
+        boolean endsLoad = loads.onPolled(hasBacklog);
+        if (pendingBytes == 0 && offsets.discardIfRepeated()) {
+            // A source may set its offset in each poll, and must be able to be idle nevertheless.
+            open.onCommitted();
+        }
+        boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
+        if (pendingBytes == 0 && !offsets.hasChanged() && !endsLoad) {
+            clearPending();
+            onAllCommitted();
+            return false;
+        }
+        if (isAll || endsLoad || isDue() || hasEnded) {
+            commit(open);
+            onAllCommitted();
+        }
+        return true;
+    }
+
+    /** Called when all records that the source has passed on are committed. */
+    private void onAllCommitted() {
+        if (!hasBacklog) {
+            hasCopiedExistingInput = true;
+            isCurrent = true;
+        }
+    }
+
+    @Override
+    boolean hasCopiedExistingInput() {
+        return hasCopiedExistingInput;
+    }
+
+    @Override
+    boolean isCurrent() {
+        return isCurrent;
+    }
+
+    private boolean isDue() {
+        if (reception != null) {
+            // Clients are waiting. The requests that arrive during this commit share the next one.
+            return true;
+        }
+        return pendingBytes >= maxCommitBytes() || clock.millis() - firstPendingMs >= settings.commitIntervalMs();
+    }
+
+    private long maxCommitBytes() {
+        return Math.min(settings.commitBytes(loads.isOpen()), logClient.maxTransactionBytes() / 2);
+    }
+
+    private void commit(Source open) throws IOException {
+        // Records are written by the name of the topic. A new topic would get them now, and again after a restart.
+        String idNow = logClient.topicId(topic);
+        if (!idNow.isEmpty() && !idNow.equals(topicId)) {
+            throw new RetriableFailure("topic " + topic + " was deleted and created again", null);
+        }
+        OutputTransaction current = transaction();
+        Map<String, String> advanced = offsets.advanced();
+        offsets.write(current, loads.commit());
+        current.commit();
+        show(advanced);
+        records.add(pendingRecords);
+        rejected.add(pendingRejected);
+        clearPending();
+        onCommitted();
+        open.onCommitted();
+    }
+
+    private void clearPending() {
+        pendingBytes = 0;
+        pendingRecords = 0;
+        pendingRejected = 0;
+        hasReadMarks = false;
+    }
+
+    @Override
+    boolean isExhausted() {
+        // The last poll has been committed, because a failure would have closed the source.
+        return source != null && hasEnded;
+    }
+
+    // ---------------------------------------------------------------- called by the source
+
+    @Override
+    public void beginLoad() {
+        loads.begin();
+    }
+
+    @Override
+    public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
+        TopicOutput output = transaction().topic(topic);
+        int partition = record.partition() >= 0
+                ? record.partition() % output.partitionCount()
+                : partition(sourcePartition, record.key(), output.partitionCount());
+        long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
+        Header loadName = loads.header(partition, !supervisor().isService() && !hasCopiedExistingInput);
+        RuntimeException refusal =
+                output.refusal(row.wrap(record.key(), record.value(), timestampMs, headersOf(record, loadName)));
+        addPending(bytesOf(record));
+        if (refusal != null) {
+            deadLetters.reject(
+                    transaction(), place.get(), record, Outputs.reasonForConnectors(refusal), earlierLetters);
+            pendingRejected++;
+            return false;
+        }
+        output.append(partition, row);
+        if (marks != null) {
+            boolean isMarked = record.timestampMs() < 0 && !pendingMarks.isEmpty();
+            offsets.onRow(
+                    isMarked ? LoadHeader.timeMs(pendingMarks, true) : timestampMs,
+                    mayBeInFirstLoad && !hasCopiedExistingInput);
+        }
+        if (loadName != null) {
+            loads.onNamed(partition);
+        }
+        pendingRecords++;
+        return true;
+    }
+
+    /** Returns the exception with which the topic would refuse a record that belongs to no load, or null. */
+    @Nullable
+    RuntimeException refusal(SourceRecord record) {
+        return transaction()
+                .topic(topic)
+                .refusal(row.wrap(record.key(), record.value(), clock.millis(), headersOf(record, null)));
+    }
+
+    private static long bytesOf(SourceRecord record) {
+        long bytes = (long) length(record.key()) + length(record.value());
+        for (int i = 0; i < record.headers().size(); i++) {
+            Header header = record.headers().get(i);
+            bytes += header.key().length() + length(header.value());
+        }
+        return bytes;
+    }
+
+    private static int length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
+    /** See {@link ConnectorHold#markWith}. */
+    void markWith(Supplier<List<Header>> next) {
+        marks = next;
+    }
+
+    private List<Header> headersOf(SourceRecord record, @Nullable Header loadName) {
+        Supplier<List<Header>> ofRows = marks;
+        if (!hasReadMarks && ofRows != null) {
+            pendingMarks = ofRows.get();
+            hasReadMarks = true;
+        }
+        List<Header> ownMarks = record.timestampMs() < 0 ? pendingMarks : List.of();
+        if (loadName == null && ownMarks.isEmpty()) {
+            return record.headers();
+        }
+        List<Header> all = new ArrayList<>();
+        if (loadName != null) {
+            all.add(loadName);
+        }
+        all.addAll(record.headers());
+        all.addAll(ownMarks);
+        return all;
+    }
+
+    private static int partition(String sourcePartition, byte @Nullable [] key, int partitions) {
+        if (partitions == 1) {
+            return 0;
+        }
+        byte[] by = key == null ? sourcePartition.getBytes(StandardCharsets.UTF_8) : key;
+        return LogClient.partitionOf(by, partitions);
+    }
+
+    @Override
+    public void reject(String sourcePartition, String place, byte[] bytes, String reason) {
+        deadLetters.reject(transaction(), place, SourceRecord.of(null, bytes), reason, earlierLetters);
+        addPending(bytes.length);
+        pendingRejected++;
+    }
+
+    private void addPending(long bytes) {
+        if (pendingBytes == 0) {
+            firstPendingMs = clock.millis();
+        }
+        pendingBytes += bytes + RECORD_OVERHEAD_BYTES;
+    }
+
+    @Override
+    public void setOffset(String sourcePartition, @Nullable String offset) {
+        offsets.put(sourcePartition, offset);
+    }
+
+    // ---------------------------------------------------------------- the open source and transaction
+
+    private Source source() {
+        Source open = source;
+        if (open == null) {
+            throw new IllegalStateException("Expected the source of " + name + " to be open, but it is not");
+        }
+        return open;
+    }
+
+    private OutputTransaction transaction() {
+        OutputTransaction open = transaction;
+        if (open == null) {
+            throw new IllegalStateException("Expected the transaction of " + name + " to be open, but it is not");
+        }
+        return open;
+    }
+
+    @Override
+    void release() throws IOException {
+        OutputTransaction openTransaction = transaction;
+        Source openSource = source;
+        transaction = null;
+        source = null;
+        try (OutputTransaction closing = openTransaction;
+                Source alsoClosing = openSource) {
+            if (closing != null) {
+                closing.abort();
+            }
+        }
+    }
+}

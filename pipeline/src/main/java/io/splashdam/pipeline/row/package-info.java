@@ -1,8 +1,0 @@
-/**
- * Reads a JSON record as a row with a key and typed fields. Sinks of tables and the return to a savepoint share these rules, so that they
- * agree on the row that a record replaces. The classes do no I/O.
- */
-@NullMarked
-package io.splashdam.pipeline.row;
-
-import org.jspecify.annotations.NullMarked;
