@@ -38,7 +38,7 @@ class ArchitectureTest {
             "app.StartPreview",
             "app.Supervision",
             "changes.Rescaling",
-            "time.ReplayTimes",
+            "order.ReplayTimes",
             // The ports of the log.
             "log.Election",
             "log.HostBroker",
@@ -63,9 +63,9 @@ class ArchitectureTest {
             "log.LoadLog",
             "log.LoadState",
             "log.ResetState",
-            "time.LineHeader",
-            "time.LoadHeader",
-            "time.PositionHeader",
+            "source.LineHeader",
+            "order.SnapshotHeader",
+            "order.PositionHeader",
             // The progress of a reader, which sinks report as applications do.
             "commit.EndOffsetCheck",
             "metrics.InputLags",

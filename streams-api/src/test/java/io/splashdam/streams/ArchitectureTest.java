@@ -16,7 +16,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.streams.engine.graph.Reachable;
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.errors.TaskCorruptedException;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
@@ -86,6 +86,9 @@ class ArchitectureTest {
             Set.of("engine.stores", "picture"),
             Set.of("engine.stores.typed"),
             Set.of("engine.time"),
+            Set.of("engine.order"),
+            Set.of("engine.plan.order"),
+            Set.of("engine.source", "engine.watermark"),
             Set.of("engine.topology"),
             Set.of("engine.serde"),
             Set.of("engine.graph", "engine.metrics", "engine.values"));
@@ -132,7 +135,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule onlyThePlannerPlans = noClasses()
             .that()
-            .resideOutsideOfPackages(ROOT + "engine.plan", ROOT + "engine.time")
+            .resideOutsideOfPackage(ROOT + "engine.plan..")
             .should()
             .callCodeUnitWhere(DescribedPredicate.describe(
                     "a plan is created or a graph is rewritten",
@@ -144,14 +147,10 @@ class ArchitectureTest {
     static final ArchRule onlyThePlannerAnalysesGraphs = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    ROOT + "engine.plan",
-                    ROOT + "engine.time",
-                    ROOT + "engine.topology",
-                    ROOT + "engine.changes",
-                    ROOT + "engine.graph")
+                    ROOT + "engine.plan..", ROOT + "engine.topology", ROOT + "engine.changes", ROOT + "engine.graph")
             .and()
             .haveNameNotMatching(
-                    ".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks|RecordPaths.*|SubTopologyOrder|TopologyOutline)")
+                    ".*[.](CallPaths|DelayedStores|EndOfInput|JoinPlacement|KeyChecks|RecordPaths.*|SubTopologyOrder|TaskClock|TopologyOutline)")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(Upstream.class, Reachable.class);

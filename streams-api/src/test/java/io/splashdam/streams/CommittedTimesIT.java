@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;

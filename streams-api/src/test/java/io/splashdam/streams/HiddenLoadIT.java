@@ -10,8 +10,8 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.streams.engine.order.SnapshotHeader;
+import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The open transaction of another producer can hide the records of a load, or its state. Neither ends the wait for it. */
 class HiddenLoadIT {
     private static final String OFFSETS = "revenue-splashdam-records";
-    private static final Load LOAD = new Load(new Load.Origin("revenue", "orders"), 7, true);
+    private static final Snapshot LOAD = new Snapshot(new Snapshot.Origin("revenue", "orders"), 7, true);
     private static final long HOUR_MS = 3_600_000;
 
     @TempDir
@@ -89,7 +89,7 @@ class HiddenLoadIT {
     }
 
     private static ProducerRecord<String, String> loaded(long timestampMs) {
-        return new ProducerRecord<>("in", 0, timestampMs, "tea", "loaded", List.of(LoadHeader.naming(LOAD)));
+        return new ProducerRecord<>("in", 0, timestampMs, "tea", "loaded", List.of(SnapshotHeader.naming(LOAD)));
     }
 
     private static ProducerRecord<String, String> endOfLoad() {

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
-import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Branched;
@@ -362,8 +363,8 @@ class KeptOrRefusedOrderIT {
         StreamsBuilder server = new StreamsBuilder();
         server.stream("requests").repartition().to("responses");
         var both = List.of(
-                new OrderPlan.Application("client", client.build().unwrap(ProcessorTopology.class), false),
-                new OrderPlan.Application("server", server.build().unwrap(ProcessorTopology.class), false));
+                new OrderedApplication("client", client.build().unwrap(ProcessorTopology.class), false),
+                new OrderedApplication("server", server.build().unwrap(ProcessorTopology.class), false));
 
         assertThat(new OrderPlan("client", true, both).conflicts()).hasSize(1);
         assertThat(new OrderPlan("client", false, both).conflicts()).isEmpty();

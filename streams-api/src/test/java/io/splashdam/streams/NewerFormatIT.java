@@ -8,7 +8,7 @@ import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

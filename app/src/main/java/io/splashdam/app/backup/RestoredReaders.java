@@ -9,7 +9,7 @@ import io.splashdam.broker.coordinator.group.offset.OffsetCommitRecords;
 import io.splashdam.shell.KafkaFailures;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

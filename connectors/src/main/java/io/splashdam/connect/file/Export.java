@@ -11,7 +11,7 @@ import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.reread.DryReading;
 import io.splashdam.pipeline.internal.row.BadRowException;
 import io.splashdam.pipeline.internal.row.JsonRow;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.splashdam.connect.file;
 import io.splashdam.connect.table.WriterId;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

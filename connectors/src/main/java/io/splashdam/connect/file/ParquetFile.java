@@ -9,7 +9,7 @@ import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.connect.format.RowInput;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.splashdam.connect.format.TextLines;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

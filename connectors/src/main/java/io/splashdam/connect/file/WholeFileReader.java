@@ -6,7 +6,7 @@ import io.splashdam.connect.file.FilePosition.Content;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;

@@ -2,7 +2,7 @@ package io.splashdam.connect.table;
 
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Map;

@@ -12,7 +12,7 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.Renewals;
-import io.splashdam.streams.engine.time.Chain;
+import io.splashdam.streams.engine.plan.order.Chain;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Grouped;

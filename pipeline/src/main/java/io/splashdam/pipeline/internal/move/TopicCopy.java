@@ -19,7 +19,7 @@ import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RowReceiver;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.order.PositionHeader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

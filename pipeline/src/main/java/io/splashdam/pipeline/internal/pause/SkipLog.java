@@ -10,7 +10,7 @@ import io.splashdam.pipeline.internal.metadata.RecordType;
 import io.splashdam.pipeline.internal.task.TopicScan;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.FailedRecord;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

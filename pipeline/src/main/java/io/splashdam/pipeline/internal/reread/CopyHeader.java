@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.internal.reread;
 
-import io.splashdam.streams.engine.time.LoadHeader;
-import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.order.SnapshotHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a record that a rewrite of its topic has copied (ADR 210). The first byte is no version of a {@link PositionHeader} and
- * no kind of a {@link LoadHeader}. Functions and sinks do not see it. Immutable.
+ * no kind of a {@link SnapshotHeader}. Functions and sinks do not see it. Immutable.
  *
  * <pre>
  *   splashdam.position   kind:1  former-offset:8    the first header of a record
@@ -39,7 +39,7 @@ record CopyHeader(long formerOffset, boolean isReplaced) {
 
     /** Returns the headers of a record as its writer has made them. The load that it may name is over. */
     static List<Header> remove(List<Header> headers) {
-        return of(headers) == null && !LoadHeader.namesLoad(headers) ? headers : headers.subList(1, headers.size());
+        return of(headers) == null && !SnapshotHeader.namesLoad(headers) ? headers : headers.subList(1, headers.size());
     }
 
     /** Returns the headers for the copy of a record. */

@@ -14,7 +14,7 @@ import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.streams.engine.order.SnapshotHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -177,7 +177,7 @@ public final class TopicRewrite {
     }
 
     private boolean isFirstRow(SourceRecord row) {
-        return !isReplaced(row) && LoadHeader.timeMs(row.headers(), true) == LoadHeader.timeMs(rowMarks, true);
+        return !isReplaced(row) && SnapshotHeader.timeMs(row.headers(), true) == SnapshotHeader.timeMs(rowMarks, true);
     }
 
     /** Such a row precedes all bookmarks. */

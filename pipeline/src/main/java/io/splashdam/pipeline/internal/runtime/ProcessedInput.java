@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.streams.engine.order.SnapshotHeader;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,11 +48,11 @@ final class ProcessedInput {
                 .reduce(0, Math::max);
     }
 
-    /** Returns the time of the newest processed record of some topics, or {@link LoadHeader#NONE}. */
+    /** Returns the time of the newest processed record of some topics, or {@link SnapshotHeader#NONE}. */
     long newestMs(Collection<String> topics) {
         long newestMs = histories.values().stream()
                 .flatMapToLong(history -> topics.stream().mapToLong(history::reachedMs))
-                .reduce(LoadHeader.NONE, Math::max);
+                .reduce(SnapshotHeader.NONE, Math::max);
         return Math.min(newestMs, System.currentTimeMillis());
     }
 
@@ -63,7 +63,7 @@ final class ProcessedInput {
     long newestEventMs() {
         Set<String> all = kinds.joinedEvents();
         boolean hasOldEvents =
-                newestMs(all.stream().filter(kinds::copiesOldEvents).toList()) != LoadHeader.NONE;
+                newestMs(all.stream().filter(kinds::copiesOldEvents).toList()) != SnapshotHeader.NONE;
         return newestMs(hasOldEvents ? all.stream().filter(kinds::isCopied).toList() : all);
     }
 

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.internal.runtime;
 
-import static io.splashdam.streams.engine.time.LoadHeader.NONE;
+import static io.splashdam.streams.engine.order.SnapshotHeader.NONE;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
@@ -10,8 +10,8 @@ import io.splashdam.pipeline.internal.runtime.RunBoundaries.Boundary;
 import io.splashdam.pipeline.internal.runtime.RunBoundaries.Input;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.order.ReplayTimes.Rule;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
-import io.splashdam.streams.engine.time.ReplayTimes.Rule;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.splashdam.pipeline.internal.runtime;
 
-import static io.splashdam.streams.engine.time.LoadHeader.NONE;
+import static io.splashdam.streams.engine.order.SnapshotHeader.NONE;
 
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.pipeline.RecordPaths.Lookup;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
-import io.splashdam.streams.engine.time.LoadHeader;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ public final class RowTimes {
     private final boolean isNewPipeline;
     private final Set<String> newTopics;
 
-    /** {@link LoadHeader#NONE} if no events look up the rows. */
+    /** {@link SnapshotHeader#NONE} if no events look up the rows. */
     private final long afterEventsMs;
 
     private final Map<String, List<Header>> ofStart = new HashMap<>();
@@ -61,7 +61,7 @@ public final class RowTimes {
                 && !new StoredApplication(logClient, applicationId).hasBeenReset();
     }
 
-    /** Returns the time of the rows that this start copies, or {@link LoadHeader#NONE} if they keep their timestamps. */
+    /** Returns the time of the rows that this start copies, or {@link SnapshotHeader#NONE} if they keep their timestamps. */
     private long startMs(String topic, ProcessedInput processed) {
         if (!kinds.canMoveInTime(topic)) {
             return NONE;
@@ -78,7 +78,7 @@ public final class RowTimes {
         return newTopics.contains(topic) ? 0 : afterEventsMs;
     }
 
-    /** Returns the greatest logical time of the rows that a topic has from earlier runs, or {@link LoadHeader#NONE}. */
+    /** Returns the greatest logical time of the rows that a topic has from earlier runs, or {@link SnapshotHeader#NONE}. */
     private long newestRowMs(String topic, ProcessedInput processed) {
         if (newTopics.contains(topic)) {
             return 0;
@@ -127,6 +127,6 @@ public final class RowTimes {
     }
 
     private static List<Header> headers(InputKinds kinds, String topic, long timeMs) {
-        return timeMs == NONE ? List.of() : List.of(LoadHeader.of(timeMs, kinds.paths.isTableBesideStream(topic)));
+        return timeMs == NONE ? List.of() : List.of(SnapshotHeader.of(timeMs, kinds.paths.isTableBesideStream(topic)));
     }
 }

@@ -4,7 +4,7 @@ import io.splashdam.pipeline.internal.row.RowNames;
 import io.splashdam.pipeline.internal.task.Withdrawal;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.order.PositionHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

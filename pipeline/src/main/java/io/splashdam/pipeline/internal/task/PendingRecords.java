@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.order.PositionHeader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

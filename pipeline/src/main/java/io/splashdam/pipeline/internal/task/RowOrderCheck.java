@@ -7,7 +7,7 @@ import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.internal.task.RecentRows.Conflict;
 import io.splashdam.pipeline.internal.task.RecentRows.Write;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.order.PositionHeader;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

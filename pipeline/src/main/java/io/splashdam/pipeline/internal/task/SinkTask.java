@@ -26,7 +26,7 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.pipeline.GroupOffsets;
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;

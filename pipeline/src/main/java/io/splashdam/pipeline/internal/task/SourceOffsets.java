@@ -8,7 +8,7 @@ import io.splashdam.pipeline.internal.metadata.RestoredTopic;
 import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
-import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.streams.engine.order.SnapshotHeader;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -88,14 +88,14 @@ public final class SourceOffsets {
 
     // ---------------------------------------------------------------- called by a start or a recalculation
 
-    /** Returns the greatest logical time of the rows of some sources, or {@link LoadHeader#NONE} if one of them has recorded none. */
+    /** Returns the greatest logical time of the rows of some sources, or {@link SnapshotHeader#NONE} if one of them has recorded none. */
     public static long newestRowMs(LogClient logClient, String pipelineId, List<String> sources) {
         Metadata stored = new PipelineRecords(logClient, pipelineId).read();
         long newestMs = 0;
         for (String source : sources) {
             Optional<Rows> rows = stored.get(ROWS, source);
             if (rows.isEmpty()) {
-                return LoadHeader.NONE;
+                return SnapshotHeader.NONE;
             }
             newestMs = Math.max(newestMs, rows.get().newestMs());
         }
@@ -202,7 +202,7 @@ public final class SourceOffsets {
         Optional<Rows> rows = stored.get(ROWS, source);
         hasLaterRows = rows.map(Rows::hasLaterRows).orElse(false);
         // Rows without a recorded time count from the time at which they were read, at the latest.
-        newestRowMs = rows.map(Rows::newestMs).orElse(hasPosition ? nowMs : LoadHeader.NONE);
+        newestRowMs = rows.map(Rows::newestMs).orElse(hasPosition ? nowMs : SnapshotHeader.NONE);
         hasRows = false;
         return offsets;
     }

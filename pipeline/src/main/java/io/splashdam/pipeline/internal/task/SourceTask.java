@@ -12,9 +12,9 @@ import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
-import io.splashdam.streams.engine.time.LoadHeader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -308,7 +308,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         if (marks != null) {
             boolean isMarked = record.timestampMs() < 0 && !pendingMarks.isEmpty();
             offsets.onRow(
-                    isMarked ? LoadHeader.timeMs(pendingMarks, true) : timestampMs,
+                    isMarked ? SnapshotHeader.timeMs(pendingMarks, true) : timestampMs,
                     mayBeInFirstLoad && !hasCopiedExistingInput);
         }
         if (loadName != null) {

@@ -8,7 +8,7 @@ import io.splashdam.pipeline.internal.metadata.RecordType;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.GroupOffsets;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;

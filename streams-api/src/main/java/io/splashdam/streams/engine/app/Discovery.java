@@ -14,8 +14,8 @@ import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.Renewals;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.TaskPlan;
-import io.splashdam.streams.engine.time.Chain;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.plan.order.Chain;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -54,7 +54,7 @@ final class Discovery {
     private final Announcements announcements;
     private final Renewals renewals;
     private final Set<String> warnings = ConcurrentHashMap.newKeySet();
-    private volatile List<Application> members = List.of();
+    private volatile List<OrderedApplication> members = List.of();
     private Collection<TopologySummary> declared = List.of();
     private Interest interest = Interest.of(List.of(), List.of());
     private Neighbors found = Neighbors.NONE;
@@ -77,7 +77,7 @@ final class Discovery {
     }
 
     /** @param pipeline begins with this application; empty if it takes no part */
-    synchronized Neighbors find(List<Application> pipeline, Collection<TopologySummary> upstream) {
+    synchronized Neighbors find(List<OrderedApplication> pipeline, Collection<TopologySummary> upstream) {
         members = pipeline;
         declared = upstream;
         if (members.isEmpty()) {

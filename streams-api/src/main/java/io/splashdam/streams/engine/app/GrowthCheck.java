@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashMap;
 import java.util.List;

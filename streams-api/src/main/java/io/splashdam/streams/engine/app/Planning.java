@@ -18,8 +18,8 @@ import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.MoreTasks;
 import io.splashdam.streams.engine.plan.Planner;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.settings.AppSettings;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.HashMap;
@@ -60,7 +60,7 @@ final class Planning {
     record Start(ExecutionPlan plan, ChangeCheck changes, SeparateApplications separate) {}
 
     /** Holds the arguments of {@link Planner#plan}. */
-    record Input(Draft draft, List<Application> others, Neighbors neighbors) {
+    record Input(Draft draft, List<OrderedApplication> others, Neighbors neighbors) {
         ExecutionPlan plan() {
             return Planner.plan(draft, others, neighbors.chain());
         }
@@ -131,7 +131,7 @@ final class Planning {
     /** Lays out the applications of the pipeline for the present topics. */
     Input input(SeparateApplications separate, Map<String, Integer> planned) {
         Draft own = layOut(logClient, planned);
-        Map<Application, AppSettings> members = members(own, planned);
+        Map<OrderedApplication, AppSettings> members = members(own, planned);
         separate.read(members);
         boolean isOn = members.values().stream().allMatch(each -> each.isOn("application.discovery"));
         Neighbors found = discovery.find(isOn ? List.copyOf(members.keySet()) : List.of(), separate.upstream());
@@ -183,14 +183,14 @@ final class Planning {
         logClient.retain();
         try (logClient) {
             Draft own = layOut(logClient, Map.of());
-            List<Application> others = withoutOwn(SeparateApplications.withReaders(members(own, Map.of())));
+            List<OrderedApplication> others = withoutOwn(SeparateApplications.withReaders(members(own, Map.of())));
             context.chosenExchange().compareAndSet(null, Planner.chooseExchange(own, others));
         }
     }
 
     /** Returns the applications of the pipeline that keep the order, or none if this application does not keep it. */
-    private Map<Application, AppSettings> members(Draft own, Map<String, Integer> planned) {
-        Map<Application, AppSettings> all = new LinkedHashMap<>();
+    private Map<OrderedApplication, AppSettings> members(Draft own, Map<String, Integer> planned) {
+        Map<OrderedApplication, AppSettings> all = new LinkedHashMap<>();
         own.asMember(own.likelyExchange()).ifPresent(member -> all.put(member, settings));
         for (Lifecycle other : all.isEmpty() ? List.<Lifecycle>of() : context.others()) {
             Draft draft = other.planning().layOut(logClient, planned);
@@ -200,7 +200,7 @@ final class Planning {
         return all;
     }
 
-    private List<Application> withoutOwn(List<Application> all) {
+    private List<OrderedApplication> withoutOwn(List<OrderedApplication> all) {
         return all.stream()
                 .filter(each -> !each.id().equals(settings.applicationId()))
                 .toList();

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.app;
 import io.splashdam.broker.console.InstanceReport.Kind;
 import io.splashdam.broker.console.InstanceReport.Node;
 import io.splashdam.streams.engine.plan.Conversions;
-import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

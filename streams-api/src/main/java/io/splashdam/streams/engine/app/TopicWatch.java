@@ -16,8 +16,8 @@ import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.plan.ThreadPlan;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.settings.AppSettings;
-import io.splashdam.streams.engine.time.OrderPlan;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.time.InstantSource;
@@ -267,7 +267,7 @@ final class TopicWatch implements AutoCloseable {
     }
 
     private static Set<Long> lineage(Planning.Input input) {
-        return input.others().stream().map(OrderPlan.Application::lineage).collect(Collectors.toSet());
+        return input.others().stream().map(OrderedApplication::lineage).collect(Collectors.toSet());
     }
 
     private Plan plan(Planning.Input input, TaskPlan earlier) {

@@ -5,7 +5,7 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.changes.StateChange.Outcome;
 import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.FillStep;
 import io.splashdam.streams.engine.topology.FillStep.Kind;
 import io.splashdam.streams.engine.topology.ProcessorNode;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.graph.Reachable;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +26,7 @@ public record Interest(Set<String> members, Set<String> outputs, Set<String> bef
      *
      * @param declared the applications of {@code upstream.applications}, and the ones before them
      */
-    public static Interest of(List<Application> members, Collection<TopologySummary> declared) {
+    public static Interest of(List<OrderedApplication> members, Collection<TopologySummary> declared) {
         Set<String> outputs = members.stream()
                 .flatMap(member -> Neighbors.outputs(member.topology()))
                 .collect(Collectors.toSet());
@@ -34,7 +34,7 @@ public record Interest(Set<String> members, Set<String> outputs, Set<String> bef
                 members.stream().flatMap(member -> Neighbors.inputs(member.topology())),
                 declared.stream().flatMap(each -> each.topics("inputs")));
         return new Interest(
-                members.stream().map(Application::id).collect(Collectors.toSet()),
+                members.stream().map(OrderedApplication::id).collect(Collectors.toSet()),
                 outputs,
                 inputs.collect(Collectors.toSet()),
                 outputs);

@@ -3,8 +3,8 @@ package io.splashdam.streams.engine.changes;
 import io.splashdam.streams.engine.delay.Retrying;
 import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.operator.LateRecords;
-import io.splashdam.streams.engine.time.Chain;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.plan.order.Chain;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -34,13 +34,13 @@ public record Neighbors(
      * @param present returns a summary as it applies now, which is {@link TopologySummary#unawaited} if it is silent
      */
     public static Neighbors find(
-            List<Application> members,
+            List<OrderedApplication> members,
             Collection<TopologySummary> declared,
             Collection<TopologySummary> announced,
             Set<String> claimed,
             UnaryOperator<TopologySummary> present) {
         List<ProcessorTopology> own =
-                members.stream().map(Application::topology).toList();
+                members.stream().map(OrderedApplication::topology).toList();
         List<TopologySummary> others = announced.stream()
                 .filter(each -> members.stream().noneMatch(member -> member.id().equals(each.id())))
                 .toList();
@@ -80,7 +80,7 @@ public record Neighbors(
 
     /** Returns the outputs that an application can claim. Other producers' records without a header would hide holds. */
     public static Set<String> claims(
-            Application own, Collection<TopologySummary> announced, Predicate<String> hasRecords) {
+            OrderedApplication own, Collection<TopologySummary> announced, Predicate<String> hasRecords) {
         Set<String> byOwn = new HashSet<>();
         Set<String> byOthers = new HashSet<>();
         announced.forEach(each -> (each.id().equals(own.id()) ? byOwn : byOthers).addAll(each.list("claimed")));

@@ -5,10 +5,10 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.HashMap;
 import java.util.Map;
 

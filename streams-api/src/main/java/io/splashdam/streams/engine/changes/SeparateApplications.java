@@ -4,8 +4,8 @@ import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.settings.AppSettings;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +46,7 @@ public final class SeparateApplications {
      * @param pipeline the applications that are started together and keep the order; empty if this one does not keep it
      * @throws StartFailure if a setting is wrong
      */
-    public void read(Map<Application, AppSettings> pipeline) {
+    public void read(Map<OrderedApplication, AppSettings> pipeline) {
         for (String key : List.of(ORDERED, UPSTREAM)) {
             if (pipeline.isEmpty() && !settings.list(key).isEmpty()) {
                 throw new StartFailure(key + "=" + String.join(",", settings.list(key))
@@ -55,7 +55,7 @@ public final class SeparateApplications {
             }
         }
         List<ProcessorTopology> topologies =
-                pipeline.keySet().stream().map(Application::topology).toList();
+                pipeline.keySet().stream().map(OrderedApplication::topology).toList();
         orderedTopics = entries(pipeline.values(), ORDERED);
         for (String topic : orderedTopics) {
             if (topologies.stream().noneMatch(topology -> writes(topology, topic))) {
@@ -63,7 +63,8 @@ public final class SeparateApplications {
                         + " does not write this topic with to(\"" + topic + "\"); correct or remove the entry");
             }
         }
-        List<String> members = pipeline.keySet().stream().map(Application::id).toList();
+        List<String> members =
+                pipeline.keySet().stream().map(OrderedApplication::id).toList();
         Map<String, TopologySummary> found = new HashMap<>();
         for (String id : entries(pipeline.values(), UPSTREAM)) {
             collect(id, UPSTREAM + " names " + id, members, found);
@@ -138,7 +139,7 @@ public final class SeparateApplications {
     }
 
     /** Returns the applications of a pipeline, and those before and behind it. */
-    public List<Application> with(Map<Application, AppSettings> pipeline) {
+    public List<OrderedApplication> with(Map<OrderedApplication, AppSettings> pipeline) {
         return Stream.concat(
                         withReaders(pipeline).stream(),
                         upstream.values().stream().map(TopologySummary::application))
@@ -146,8 +147,8 @@ public final class SeparateApplications {
     }
 
     /** Returns the applications of a pipeline, and one that stands for those behind it. */
-    public static List<Application> withReaders(Map<Application, AppSettings> pipeline) {
-        List<Application> all = new ArrayList<>(pipeline.keySet());
+    public static List<OrderedApplication> withReaders(Map<OrderedApplication, AppSettings> pipeline) {
+        List<OrderedApplication> all = new ArrayList<>(pipeline.keySet());
         List<String> topics = entries(pipeline.values(), ORDERED);
         if (!topics.isEmpty()) {
             all.add(TopologySummary.readerOf(topics));

@@ -6,7 +6,7 @@ import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

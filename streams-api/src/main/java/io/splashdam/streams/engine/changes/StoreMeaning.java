@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.changes;
 
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;

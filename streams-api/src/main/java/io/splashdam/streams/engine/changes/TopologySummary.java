@@ -2,9 +2,9 @@ package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
-import io.splashdam.streams.engine.time.Lineage;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.plan.order.Lineage;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.OperatorSpec;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -156,7 +156,7 @@ public record TopologySummary(String id, StoreDefinition recorded) {
     }
 
     /** Returns the application with a topology in which each source of a sub-topology leads to each sink. */
-    public Application application() {
+    public OrderedApplication application() {
         List<SubTopology> parts = new ArrayList<>();
         Map<Integer, Integer> taskCounts = new HashMap<>();
         for (String part : list("sub-topologies")) {
@@ -175,7 +175,7 @@ public record TopologySummary(String id, StoreDefinition recorded) {
             parts.add(new SubTopology(Integer.parseInt(part), nodes, List.of()));
             taskCounts.put(Integer.valueOf(part), Integer.valueOf(recorded.get(part + ".tasks")));
         }
-        return new Application(
+        return new OrderedApplication(
                 id,
                 ProcessorTopology.summary(parts, list("repartitions")),
                 Boolean.parseBoolean(recorded.get("local")),
@@ -187,7 +187,7 @@ public record TopologySummary(String id, StoreDefinition recorded) {
     }
 
     /** Returns an application that stands for unknown readers of some topics, and observes their order. */
-    static Application readerOf(List<String> topics) {
+    static OrderedApplication readerOf(List<String> topics) {
         OperatorSpec observer = new OperatorSpec() {
             @Override
             public OperatorKind kind() {
@@ -197,7 +197,7 @@ public record TopologySummary(String id, StoreDefinition recorded) {
         List<TopologyNode> nodes = List.of(
                 new SourceNode("source", topics, null, null, null),
                 new ProcessorNode("observer", List.of("source"), observer, List.of()));
-        return new Application(
+        return new OrderedApplication(
                 "", ProcessorTopology.summary(List.of(new SubTopology(0, nodes, List.of())), List.of()), false);
     }
 }

@@ -13,7 +13,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StoredRow;
 import io.splashdam.streams.engine.operator.TaskThread;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.exchange;
 
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.order.TimedPosition;
 import io.splashdam.streams.engine.task.Outputs;
-import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -3,8 +3,8 @@ package io.splashdam.streams.engine.exchange;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.task.Outputs;
-import io.splashdam.streams.engine.time.LoadHeader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -54,7 +54,7 @@ final class PackedTopic implements Outputs.TopicOutput {
     @Override
     public void append(int partition, Row serialized) {
         List<Header> headers = serialized.headers();
-        if (LoadHeader.load(headers) != null) {
+        if (SnapshotHeader.load(headers) != null) {
             // Readers look for loads before they unpack a block.
             send(partition);
             Row block = alone(serialized.withHeaders(headers.subList(1, headers.size())));

@@ -2,9 +2,9 @@ package io.splashdam.streams.engine.exchange;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.order.TimedPosition;
 import io.splashdam.streams.engine.task.Outputs;
-import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.TimedPosition;
 import org.jspecify.annotations.Nullable;
 
 /**

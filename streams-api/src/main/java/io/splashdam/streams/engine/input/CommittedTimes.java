@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.task.Task;
-import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.IdleOperator;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

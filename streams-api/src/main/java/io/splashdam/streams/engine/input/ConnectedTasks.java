@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.input;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.order.Merge;
+import io.splashdam.streams.engine.order.PostponedSteps;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.GroupClock;
-import io.splashdam.streams.engine.time.Merge;
-import io.splashdam.streams.engine.time.PostponedSteps;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;

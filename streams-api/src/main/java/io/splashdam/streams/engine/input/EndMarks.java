@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.input;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.GroupLayout;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
 import java.util.HashMap;

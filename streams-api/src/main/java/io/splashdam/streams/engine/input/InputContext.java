@@ -6,15 +6,15 @@ import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.InputLags;
+import io.splashdam.streams.engine.order.Outliers;
+import io.splashdam.streams.engine.order.ReplayTimes;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.order.InputWait;
+import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.time.Arrivals;
-import io.splashdam.streams.engine.time.HeldTimes;
-import io.splashdam.streams.engine.time.InputWait;
-import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.Outliers;
 import io.splashdam.streams.engine.time.PartitionClock;
-import io.splashdam.streams.engine.time.ReplayTimes;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -57,7 +57,7 @@ public final class InputContext implements PartitionClock.WallClock {
     private final boolean limitsWaits;
     private @Nullable RecordSource source;
     private long nowMs;
-    private @Nullable Load latestLoad;
+    private @Nullable Snapshot latestLoad;
     private long nextRound = 1;
     private long futureRecords;
     private long reportedMs = -REPORT_INTERVAL_MS;
@@ -220,7 +220,7 @@ public final class InputContext implements PartitionClock.WallClock {
                 || (isOrdered && knowsCurrentEnds() ? source.isAtEnd(partition) : source.isReadToEnd(partition));
     }
 
-    void onLoad(Load load) {
+    void onLoad(Snapshot load) {
         // A partition that is behind can still name an earlier load.
         if (latestLoad == null || !latestLoad.origin().equals(load.origin()) || latestLoad.number() < load.number()) {
             latestLoad = load;
@@ -228,7 +228,7 @@ public final class InputContext implements PartitionClock.WallClock {
     }
 
     /** Returns the load that an ordered input has named last, or null. */
-    public @Nullable Load latestLoad() {
+    public @Nullable Snapshot latestLoad() {
         return latestLoad;
     }
 

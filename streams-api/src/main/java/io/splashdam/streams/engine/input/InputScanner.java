@@ -5,8 +5,8 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.engine.time.InputHold;
-import io.splashdam.streams.engine.time.Load;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,7 +58,7 @@ final class InputScanner {
 
     /** Follows the loads for whose ends the inputs wait. Called before each poll. */
     void followLoads() {
-        Set<Load> awaited = new HashSet<>();
+        Set<Snapshot> awaited = new HashSet<>();
         inputs.forEach(input -> awaited.addAll(input.awaitedLoads()));
         if (!awaited.isEmpty()) {
             boolean hasAdvanced = loads.poll(awaited, context.nowMs());

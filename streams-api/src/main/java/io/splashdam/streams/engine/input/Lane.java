@@ -3,18 +3,18 @@ package io.splashdam.streams.engine.input;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.order.InputOrder;
+import io.splashdam.streams.engine.order.Merge;
+import io.splashdam.streams.engine.order.MergeState;
+import io.splashdam.streams.engine.order.Outliers;
+import io.splashdam.streams.engine.order.Position;
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.order.PositionRule;
+import io.splashdam.streams.engine.order.ReplayTimes;
+import io.splashdam.streams.engine.order.SnapshotHeader;
+import io.splashdam.streams.engine.order.TimedPosition;
 import io.splashdam.streams.engine.task.TaskInput;
-import io.splashdam.streams.engine.time.InputOrder;
-import io.splashdam.streams.engine.time.LoadHeader;
-import io.splashdam.streams.engine.time.Merge;
-import io.splashdam.streams.engine.time.MergeState;
-import io.splashdam.streams.engine.time.Outliers;
 import io.splashdam.streams.engine.time.PartitionClock;
-import io.splashdam.streams.engine.time.Position;
-import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.PositionRule;
-import io.splashdam.streams.engine.time.ReplayTimes;
-import io.splashdam.streams.engine.time.TimedPosition;
 import io.splashdam.streams.engine.time.WriterClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -307,8 +307,9 @@ final class Lane implements Merge.Input {
             throw new IllegalStateException("Expected a position at offset "
                     + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
-        long loadMs =
-                mayHaveLoadedRows ? LoadHeader.timeMs(part.batch().records().headers(index), isTable) : LoadHeader.NONE;
+        long loadMs = mayHaveLoadedRows
+                ? SnapshotHeader.timeMs(part.batch().records().headers(index), isTable)
+                : SnapshotHeader.NONE;
         ReplayTimes.Range replayed = packed == null ? queue.context().replayRange(part.batch(), index) : null;
         if (replayed != null && replayed.rule() == ReplayTimes.Rule.EXACTLY) {
             loadMs = replayed.timeMs();

@@ -4,7 +4,7 @@ import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.Load;
+import io.splashdam.streams.engine.source.Snapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -38,12 +38,12 @@ final class LoadProgress {
     private final Map<String, LoadLog> logs = new HashMap<>();
 
     /** The greatest number of each source up to which no load has to be awaited. */
-    private final Map<Load.Origin, Long> endedNumbers = new HashMap<>();
+    private final Map<Snapshot.Origin, Long> endedNumbers = new HashMap<>();
 
-    private final Map<Load, Wait> waits = new HashMap<>();
+    private final Map<Snapshot, Wait> waits = new HashMap<>();
     private Executor executor = Runnable::run;
     private Runnable wakeup = () -> {};
-    private @Nullable CompletableFuture<Map<Load, LoadState>> reading;
+    private @Nullable CompletableFuture<Map<Snapshot, LoadState>> reading;
     private long readMs;
     private boolean hasAdvanced;
     private boolean hasWarned;
@@ -51,7 +51,7 @@ final class LoadProgress {
     private record Wait(LoadState state, long sinceMs, long progressMs) {}
 
     /** Says since when a load has been open without progress. */
-    record Stall(Load.Origin origin, long sinceMs) {}
+    record Stall(Snapshot.Origin origin, long sinceMs) {}
 
     LoadProgress(LogClient logClient) {
         this.logClient = logClient;
@@ -63,15 +63,15 @@ final class LoadProgress {
     }
 
     /** Returns the number of the latest load of a source that is known to have ended, or 0. */
-    long endedNumber(Load.Origin origin) {
+    long endedNumber(Snapshot.Origin origin) {
         return endedNumbers.getOrDefault(origin, 0L);
     }
 
     /** Returns the one of some loads that has made no progress for the longest time, or null if none is known to be open. */
     @Nullable
-    Stall longestStall(Set<Load> loads) {
+    Stall longestStall(Set<Snapshot> loads) {
         Stall longest = null;
-        for (Load load : loads) {
+        for (Snapshot load : loads) {
             Wait wait = waits.get(load);
             if (wait != null && wait.state.isOpen() && (longest == null || wait.progressMs < longest.sinceMs)) {
                 longest = new Stall(load.origin(), wait.progressMs);
@@ -81,7 +81,7 @@ final class LoadProgress {
     }
 
     /** Takes the result of the last read, and begins another one if it is due. Returns true if a load has made progress. */
-    boolean poll(Set<Load> awaited, long nowMs) {
+    boolean poll(Set<Snapshot> awaited, long nowMs) {
         hasAdvanced = false;
         waits.keySet().retainAll(awaited);
         if (reading != null && reading.isDone()) {
@@ -89,21 +89,21 @@ final class LoadProgress {
             reading = null;
             readMs = nowMs;
         }
-        for (Load load : awaited) {
+        for (Snapshot load : awaited) {
             if (load.number() > endedNumber(load.origin())) {
                 waits.computeIfAbsent(load, any -> new Wait(LoadState.NONE, nowMs, nowMs));
             }
         }
         waits.keySet().removeIf(load -> load.number() <= endedNumber(load.origin()));
         if (reading == null && waits.values().stream().anyMatch(wait -> isDue(wait, nowMs))) {
-            Set<Load> asked = Set.copyOf(waits.keySet());
+            Set<Snapshot> asked = Set.copyOf(waits.keySet());
             reading = CompletableFuture.supplyAsync(() -> read(asked), executor);
             var unused = reading.whenComplete((result, failure) -> wakeup.run());
         }
         return hasAdvanced;
     }
 
-    private void finish(CompletableFuture<Map<Load, LoadState>> done, long nowMs) {
+    private void finish(CompletableFuture<Map<Snapshot, LoadState>> done, long nowMs) {
         try {
             done.join().forEach((load, state) -> onState(load, state, nowMs));
         } catch (CompletionException e) {
@@ -111,7 +111,7 @@ final class LoadProgress {
         }
     }
 
-    private void onState(Load load, LoadState state, long nowMs) {
+    private void onState(Snapshot load, LoadState state, long nowMs) {
         setEnded(load.origin(), state.isOpen() ? state.number() - 1 : state.number());
         Wait wait = waits.get(load);
         if (wait != null && !wait.state.equals(state)) {
@@ -120,7 +120,7 @@ final class LoadProgress {
         }
     }
 
-    private void setEnded(Load.Origin origin, long number) {
+    private void setEnded(Snapshot.Origin origin, long number) {
         if (endedNumbers.size() > MAX_SOURCES) {
             endedNumbers.clear();
         }
@@ -133,17 +133,17 @@ final class LoadProgress {
         return Math.abs(nowMs - readMs) >= pauseMs;
     }
 
-    private Map<Load, LoadState> read(Set<Load> asked) {
+    private Map<Snapshot, LoadState> read(Set<Snapshot> asked) {
         if (logs.size() > MAX_SOURCES) {
             logs.clear();
         }
-        Map<Load, LoadState> states = new HashMap<>();
+        Map<Snapshot, LoadState> states = new HashMap<>();
         asked.forEach(load -> states.put(load, read(load)));
         return states;
     }
 
     /** An application that has no permission for the topic of the offsets must still run. */
-    private LoadState read(Load load) {
+    private LoadState read(Snapshot load) {
         if (logClient.hasInputLimit()) {
             // The rest of the load would be hidden.
             return new LoadState(load.number(), 0, false);

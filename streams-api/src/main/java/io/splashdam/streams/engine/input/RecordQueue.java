@@ -6,21 +6,21 @@ import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.order.InputOrder;
+import io.splashdam.streams.engine.order.MergeState;
+import io.splashdam.streams.engine.order.Position;
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.order.PositionRule;
+import io.splashdam.streams.engine.order.Promise;
+import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.plan.order.InputWait;
+import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
-import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.InputHold;
-import io.splashdam.streams.engine.time.InputOrder;
-import io.splashdam.streams.engine.time.InputWait;
-import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.LoadHeader;
-import io.splashdam.streams.engine.time.MergeState;
 import io.splashdam.streams.engine.time.PartitionClock;
-import io.splashdam.streams.engine.time.Position;
-import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.PositionRule;
-import io.splashdam.streams.engine.time.Promise;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -331,7 +331,7 @@ public final class RecordQueue {
 
     private void findLoads(RecordBatch records) {
         for (int row = 0; row < records.count(); row++) {
-            Load load = LoadHeader.load(records.headers(row));
+            Snapshot load = SnapshotHeader.load(records.headers(row));
             if (load != null) {
                 context.onLoad(load);
             }

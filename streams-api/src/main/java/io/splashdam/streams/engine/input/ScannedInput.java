@@ -4,16 +4,16 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.TaskProgress;
+import io.splashdam.streams.engine.order.InputOrder;
+import io.splashdam.streams.engine.order.Position;
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.order.Promise;
+import io.splashdam.streams.engine.order.ReplayTimes;
+import io.splashdam.streams.engine.order.SnapshotHeader;
+import io.splashdam.streams.engine.order.TimedPosition;
+import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.InputHold;
-import io.splashdam.streams.engine.time.InputOrder;
-import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.LoadHeader;
-import io.splashdam.streams.engine.time.Position;
-import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.Promise;
-import io.splashdam.streams.engine.time.ReplayTimes;
-import io.splashdam.streams.engine.time.TimedPosition;
 import java.util.Collection;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
@@ -104,7 +104,7 @@ final class ScannedInput {
     }
 
     /** Called when a record that names a load has been read for the task. */
-    void onLoad(Load load) {
+    void onLoad(Snapshot load) {
         if (hold.rule().hasProducers() && loads.add(load)) {
             if (load.isOfRunToEnd()) {
                 hold.onPaused();
@@ -116,7 +116,7 @@ final class ScannedInput {
         }
     }
 
-    Set<Load> awaitedLoads() {
+    Set<Snapshot> awaitedLoads() {
         return loads.all();
     }
 
@@ -186,7 +186,7 @@ final class ScannedInput {
                     ? PositionHeader.NO_WRITER
                     : PositionHeader.read(records.headers(index), partition().partition(), ignored);
             long offset = batch.offset(index);
-            Load load = LoadHeader.load(records.headers(index));
+            Snapshot load = SnapshotHeader.load(records.headers(index));
             if (load != null) {
                 hold.onScannedLoad(offset, load);
             }
@@ -197,7 +197,7 @@ final class ScannedInput {
                 continue;
             }
             if (!order.extractsTimestamps()
-                    && LoadHeader.timeMs(records.headers(index), order.kind() == InputOrder.Kind.TABLE) >= 0) {
+                    && SnapshotHeader.timeMs(records.headers(index), order.kind() == InputOrder.Kind.TABLE) >= 0) {
                 hold.onScannedRow(offset, timestampMs);
             } else {
                 hold.onScanned(writer, offset, timestampMs, leastMs(writer, batch, index));

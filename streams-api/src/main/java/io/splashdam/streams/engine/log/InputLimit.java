@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.changelog.ChangelogReader;
-import io.splashdam.streams.engine.time.Load;
+import io.splashdam.streams.engine.source.Snapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -69,7 +69,7 @@ public final class LoadLog {
      *
      * @param load has a committed record that was read before the last {@link #refresh}
      */
-    public LoadState state(Load load) {
+    public LoadState state(Snapshot load) {
         LoadState latest = bySource.getOrDefault(load.origin().source(), LoadState.NONE);
         return latest.number() >= load.number() ? latest : new LoadState(load.number(), 0, !isComplete);
     }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.log;
 
-import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.streams.engine.order.SnapshotHeader;
+import io.splashdam.streams.engine.source.Snapshot;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.header.Header;
@@ -51,7 +51,7 @@ public record LoadState(long number, long transactions, boolean isOpen) {
      * @param isOfRunToEnd true if the source stops at the end of its data
      */
     public Header header(String pipeline, String source, boolean isOfRunToEnd) {
-        return LoadHeader.naming(new Load(new Load.Origin(pipeline, source), number, isOfRunToEnd));
+        return SnapshotHeader.naming(new Snapshot(new Snapshot.Origin(pipeline, source), number, isOfRunToEnd));
     }
 
     public String text() {

@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -61,7 +61,7 @@ public final class SourceBatch {
         records.add(read.records, index, Math.toIntExact(read.offset(index) - baseOffset));
     }
 
-    /** See {@link io.splashdam.streams.engine.time.Merge.Input#round}. */
+    /** See {@link io.splashdam.streams.engine.order.Merge.Input#round}. */
     public long round() {
         return round;
     }

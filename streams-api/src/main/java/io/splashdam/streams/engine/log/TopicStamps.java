@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.DownstreamTimes;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;

@@ -5,7 +5,7 @@ import io.splashdam.broker.console.StepReason;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.time.PostponedSteps;
+import io.splashdam.streams.engine.order.PostponedSteps;
 import org.jspecify.annotations.Nullable;
 
 /** Processes the records of one node of a topology. Owned by the task's thread. */

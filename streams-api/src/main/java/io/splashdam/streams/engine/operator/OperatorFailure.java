@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when an operator fails, in most cases because the user's code in it threw an exception. */

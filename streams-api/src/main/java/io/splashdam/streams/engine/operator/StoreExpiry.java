@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.store.Expiry;
 import io.splashdam.state.store.RawStore;
-import io.splashdam.streams.engine.time.HeldTimes;
-import io.splashdam.streams.engine.time.PostponedSteps;
+import io.splashdam.streams.engine.order.PostponedSteps;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.function.IntConsumer;
 
 /**

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.streams.engine.time.CommitMetadata;
 import io.splashdam.streams.engine.time.DownstreamTimes;
-import io.splashdam.streams.engine.time.OperatorTimes;
 import io.splashdam.streams.engine.time.TaskClock;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -8,7 +8,7 @@ import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.TopicStamps;
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

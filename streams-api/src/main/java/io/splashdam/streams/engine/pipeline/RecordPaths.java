@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.pipeline;
 
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.graph.Reachable;
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;

@@ -6,10 +6,10 @@ import io.splashdam.streams.engine.app.EndOfInput;
 import io.splashdam.streams.engine.graph.WritersFirst;
 import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
 import io.splashdam.streams.engine.plan.ExchangeMode;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.PipelineGraph;
-import io.splashdam.streams.engine.time.PipelineGraph.Part;
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
+import io.splashdam.streams.engine.plan.order.PipelineGraph;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class SubTopologyOrder {
 
     public SubTopologyOrder(List<ManagedApplication> applications) {
         var graph = new PipelineGraph(applications.stream()
-                .map(app -> new OrderPlan.Application(app.id(), app.lifecycle().topology(), false))
+                .map(app -> new OrderedApplication(app.id(), app.lifecycle().topology(), false))
                 .toList());
         applications.forEach(app -> graph.partsOf(app.id()).forEach(part -> owners.put(part, app)));
         this.ordered = WritersFirst.order(List.copyOf(owners.keySet()), this::feeds, this::mayFeed);

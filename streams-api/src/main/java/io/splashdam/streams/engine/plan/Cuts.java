@@ -2,8 +2,8 @@ package io.splashdam.streams.engine.plan;
 
 import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.operator.RowPartitioner;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.task.IdPartitioner;
-import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

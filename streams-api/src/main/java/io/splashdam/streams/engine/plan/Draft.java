@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.TopologyBuilder;
@@ -67,9 +67,9 @@ public final class Draft {
     }
 
     /** Returns how the other applications of its pipeline see this one. Empty if it does not keep the order. */
-    public Optional<OrderPlan.Application> asMember(ExchangeMode exchange) {
+    public Optional<OrderedApplication> asMember(ExchangeMode exchange) {
         return semantics.keepsOrder(exchange, topology)
-                ? Optional.of(new OrderPlan.Application(
+                ? Optional.of(new OrderedApplication(
                         semantics.applicationId(), topology, exchange == ExchangeMode.LOCAL, semantics.inputWaitMs()))
                 : Optional.empty();
     }

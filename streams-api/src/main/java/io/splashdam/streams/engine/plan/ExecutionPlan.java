@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

@@ -3,8 +3,8 @@ package io.splashdam.streams.engine.plan;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -34,7 +34,7 @@ public final class MoreTasks {
      * @param keyed the stores of processors that use the keys of their records
      * @throws StartFailure if {@code tasks} is not a multiple of a present number, or the application could not run
      */
-    public MoreTasks(Draft before, List<OrderPlan.Application> others, int tasks, Set<String> keyed) {
+    public MoreTasks(Draft before, List<OrderedApplication> others, int tasks, Set<String> keyed) {
         this.before = before;
         this.earlierTasks = Partitioning.plainTasks(before).partitions();
         this.tasks = tasks;
@@ -59,7 +59,7 @@ public final class MoreTasks {
                 : plan(layout, before.catalog().exchange(), others);
     }
 
-    private ExecutionPlan plan(Layout layout, @Nullable ExchangeMode exchange, List<OrderPlan.Application> others) {
+    private ExecutionPlan plan(Layout layout, @Nullable ExchangeMode exchange, List<OrderedApplication> others) {
         var catalog = new Catalog(
                 before.catalog().partitionCount(), before.catalog().stores(), layout, exchange, new Facts());
         return Planner.plan(Planner.layOut(before.declared(), before.semantics(), catalog), others);

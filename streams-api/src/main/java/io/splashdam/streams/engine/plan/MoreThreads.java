@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.plan;
 
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.engine.time.OrderPlan;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.List;

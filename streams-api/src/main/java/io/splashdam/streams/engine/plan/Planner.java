@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.time.Chain;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.plan.order.Chain;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -41,12 +41,12 @@ public final class Planner {
      * @param others the applications with which it keeps one order
      * @throws StartFailure if it cannot run
      */
-    public static ExecutionPlan plan(Draft draft, List<Application> others) {
+    public static ExecutionPlan plan(Draft draft, List<OrderedApplication> others) {
         return plan(draft, others, Chain.NONE);
     }
 
     /** Like {@link #plan(Draft, List)}. Found applications change neither the exchange nor whether the plan can run. */
-    public static ExecutionPlan plan(Draft draft, List<Application> others, Chain chain) {
+    public static ExecutionPlan plan(Draft draft, List<OrderedApplication> others, Chain chain) {
         Semantics semantics = draft.semantics();
         ToIntFunction<String> partitionCount = draft.catalog().partitionCount();
         ExchangeMode exchange = chooseExchange(draft, others);
@@ -72,7 +72,7 @@ public final class Planner {
     }
 
     /** Returns the exchange that is set. Otherwise it is the last one or the default, unless only another keeps the order or uses the threads. */
-    public static ExchangeMode chooseExchange(Draft draft, List<Application> others) {
+    public static ExchangeMode chooseExchange(Draft draft, List<OrderedApplication> others) {
         Semantics semantics = draft.semantics();
         ExchangeMode last = draft.catalog().exchange();
         if (semantics.exchange() != null
@@ -104,11 +104,11 @@ public final class Planner {
                 .orElse(ExchangeMode.LOCAL);
     }
 
-    static OrderPlan order(Draft draft, ExchangeMode exchange, List<Application> others) {
+    static OrderPlan order(Draft draft, ExchangeMode exchange, List<OrderedApplication> others) {
         return order(draft, exchange, others, Chain.NONE);
     }
 
-    private static OrderPlan order(Draft draft, ExchangeMode exchange, List<Application> others, Chain chain) {
+    private static OrderPlan order(Draft draft, ExchangeMode exchange, List<OrderedApplication> others, Chain chain) {
         return draft.asMember(exchange)
                 .map(own -> new OrderPlan(
                         own.id(),

@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.streams.engine.plan.order.InputWait;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.task.TaskOrder;
-import io.splashdam.streams.engine.time.InputWait;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import org.jspecify.annotations.Nullable;
 

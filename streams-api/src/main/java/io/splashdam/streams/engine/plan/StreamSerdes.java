@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.plan;
 
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.task.RequiredSerdes;
-import io.splashdam.streams.engine.time.Upstream;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

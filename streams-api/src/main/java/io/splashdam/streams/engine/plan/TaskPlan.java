@@ -2,9 +2,10 @@ package io.splashdam.streams.engine.plan;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.graph.WritersFirst;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.PipelineGraph.Part;
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -63,7 +64,7 @@ public record TaskPlan(
      * @param partitionCount returns the number of partitions of a source topic of any application
      */
     public TaskPlan withOrder(OrderPlan kept, ToIntFunction<String> partitionCount) {
-        Map<OrderPlan.Application, Map<Integer, Integer>> plans = new HashMap<>();
+        Map<OrderedApplication, Map<Integer, Integer>> plans = new HashMap<>();
         Map<Part, Integer> counts = new HashMap<>();
         for (Part part : kept.upstream()) {
             Map<Integer, Integer> tasks = plans.computeIfAbsent(

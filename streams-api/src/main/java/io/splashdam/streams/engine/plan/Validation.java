@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.time.InputWait;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.InputWait;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.settings;
 import static org.apache.kafka.common.config.ConfigDef.Range.atLeast;
 
 import io.splashdam.streams.engine.plan.EngineConfig;
-import io.splashdam.streams.engine.time.InputWait;
+import io.splashdam.streams.engine.plan.order.InputWait;
 import io.splashdam.streams.engine.topology.Profile;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Type;

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.operator.WaitingRecords.Summary;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.task;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordIds;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.time.Upstream;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;

@@ -15,7 +15,7 @@ import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.processor.TransformerContext;
-import io.splashdam.streams.engine.time.LineHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ErrorHandlerContext;

@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.order.Sequencer;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 import org.apache.kafka.common.header.Header;

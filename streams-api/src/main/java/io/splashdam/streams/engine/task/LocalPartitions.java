@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.order.Sequencer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;

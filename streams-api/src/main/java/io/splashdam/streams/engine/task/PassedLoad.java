@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.streams.engine.order.SnapshotHeader;
+import io.splashdam.streams.engine.source.Snapshot;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  * can then wait for that load (ADR 177). Owned by the task's thread.
  */
 final class PassedLoad {
-    private final Supplier<@Nullable Load> latestLoad;
+    private final Supplier<@Nullable Snapshot> latestLoad;
     private final BitSet namedPartitions = new BitSet();
-    private @Nullable Load named;
+    private @Nullable Snapshot named;
 
-    PassedLoad(Supplier<@Nullable Load> latestLoad) {
+    PassedLoad(Supplier<@Nullable Snapshot> latestLoad) {
         this.latestLoad = latestLoad;
     }
 
     /** Returns the headers for the next record of a partition, which is negative if it is unknown. */
     List<Header> addTo(List<Header> headers, int partition) {
-        Load load = latestLoad.get();
+        Snapshot load = latestLoad.get();
         if (load == null) {
             return headers;
         }
@@ -38,7 +38,7 @@ final class PassedLoad {
         }
         namedPartitions.set(index);
         List<Header> all = new ArrayList<>(headers);
-        all.add(0, LoadHeader.naming(load));
+        all.add(0, SnapshotHeader.naming(load));
         return all;
     }
 }

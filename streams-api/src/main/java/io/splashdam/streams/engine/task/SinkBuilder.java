@@ -2,12 +2,13 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.RowTopicExtractor;
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.order.WriterHeader;
+import io.splashdam.streams.engine.plan.order.CallStages;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.time.CallStages;
 import io.splashdam.streams.engine.time.EventClock;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.PositionHeader;
-import io.splashdam.streams.engine.time.WriterHeader;
+import io.splashdam.streams.engine.time.GroupClock;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -121,7 +122,8 @@ final class SinkBuilder {
                     .filter(each -> each.topic().equals(topic) && order.isBehindHolders(part.id()))
                     .map(each -> context.taskProgress.clock().of(each.name()))
                     .toList();
-            operator.nameWriter(new WriterHeader(writer.writer(partition), order.claims(writer, topic), clocks));
+            operator.nameWriter(new WriterHeader(
+                    writer.writer(partition), order.claims(writer, topic), () -> GroupClock.oldestHeldMs(clocks)));
         }
     }
 

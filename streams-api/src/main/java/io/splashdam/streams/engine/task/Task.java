@@ -11,12 +11,12 @@ import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.WaitingRecords;
-import io.splashdam.streams.engine.time.CommitMetadata;
-import io.splashdam.streams.engine.time.OperatorTimes;
-import io.splashdam.streams.engine.time.Position;
-import io.splashdam.streams.engine.time.PostponedSteps;
+import io.splashdam.streams.engine.order.Position;
+import io.splashdam.streams.engine.order.PostponedSteps;
 import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.time.TimedTask;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -190,7 +190,7 @@ public final class Task implements TimedTask, AutoCloseable {
         return added;
     }
 
-    /** See {@link io.splashdam.streams.engine.time.MergeState#TENTATIVE}. */
+    /** See {@link io.splashdam.streams.engine.order.MergeState#TENTATIVE}. */
     public boolean isTentative() {
         return order.sequencer().isTentative();
     }

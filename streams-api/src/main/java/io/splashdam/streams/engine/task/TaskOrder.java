@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.streams.engine.operator.WaitingRecords;
-import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.OrderPlan;
-import io.splashdam.streams.engine.time.Sequencer;
+import io.splashdam.streams.engine.order.Sequencer;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.engine.topology.Profile;
 import java.util.Map;
 import java.util.function.LongPredicate;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param latestLoad returns the load that the thread has last found in its input, or null
  */
 public record TaskOrder(
-        OrderPlan plan, WaitingRecords waiting, LongPredicate isFuture, Supplier<@Nullable Load> latestLoad) {
+        OrderPlan plan, WaitingRecords waiting, LongPredicate isFuture, Supplier<@Nullable Snapshot> latestLoad) {
     public Sequencer sequencer() {
         return waiting.sequencer();
     }

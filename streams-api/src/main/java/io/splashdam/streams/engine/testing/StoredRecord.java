@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.testing;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.RecordBatch;
-import io.splashdam.streams.engine.time.PositionHeader;
+import io.splashdam.streams.engine.order.PositionHeader;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;

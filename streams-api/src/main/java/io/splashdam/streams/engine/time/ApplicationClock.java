@@ -1,6 +1,9 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;

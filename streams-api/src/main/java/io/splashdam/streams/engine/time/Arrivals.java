@@ -1,8 +1,10 @@
 package io.splashdam.streams.engine.time;
 
-import static io.splashdam.streams.engine.time.HeldTimes.NOTHING;
-import static io.splashdam.streams.engine.time.WatermarkInput.NONE;
+import static io.splashdam.streams.engine.watermark.HeldTimes.NOTHING;
+import static io.splashdam.streams.engine.watermark.WatermarkInput.NONE;
 
+import io.splashdam.streams.engine.plan.order.InputWait;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;

@@ -1,5 +1,10 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.plan.order.HoldGraph;
+import io.splashdam.streams.engine.plan.order.InputHoldPlan;
+import io.splashdam.streams.engine.watermark.HeldTimes;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

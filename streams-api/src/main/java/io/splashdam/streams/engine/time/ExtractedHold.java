@@ -1,5 +1,8 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.watermark.HeldTimes;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
+
 /**
  * Translates what the writers of a partition hold into the times that its reader extracts. The extracted time of a held
  * record is unknown, so time stays where it was before the first record that may have overtaken it.

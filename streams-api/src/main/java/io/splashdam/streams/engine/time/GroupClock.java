@@ -1,9 +1,14 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.watermark.CombinedWatermark;
+import io.splashdam.streams.engine.watermark.HeldTimes;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
+import io.splashdam.streams.engine.watermark.WriterTime;
 import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -148,7 +153,7 @@ public final class GroupClock {
                         part.sinks().stream().anyMatch(sink -> sink.topic().equals(topic)));
     }
 
-    static long oldestHeldMs(List<EventClock> sinks) {
+    public static long oldestHeldMs(List<EventClock> sinks) {
         long heldMs = HeldTimes.NOTHING;
         for (int i = 0; i < sinks.size(); i++) {
             heldMs = Math.min(heldMs, sinks.get(i).heldMs());

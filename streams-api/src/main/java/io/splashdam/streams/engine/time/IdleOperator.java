@@ -1,5 +1,10 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.plan.order.Observers;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
+import io.splashdam.streams.engine.watermark.HeldTimes;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.watermark.CombinedWatermark;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,12 @@
 package io.splashdam.streams.engine.time;
 
-import static io.splashdam.streams.engine.time.HeldTimes.NOTHING;
-import static io.splashdam.streams.engine.time.WatermarkInput.NONE;
+import static io.splashdam.streams.engine.watermark.HeldTimes.NOTHING;
+import static io.splashdam.streams.engine.watermark.WatermarkInput.NONE;
 
+import io.splashdam.streams.engine.plan.order.InputWait;
+import io.splashdam.streams.engine.source.Snapshot;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -200,7 +204,7 @@ public final class InputHold {
     }
 
     /** Called for each scanned record that names a load. */
-    public void onScannedLoad(long offset, Load load) {
+    public void onScannedLoad(long offset, Snapshot load) {
         if (load.number() > loadNumber && wait.hasProducers()) {
             loadNumber = load.number();
             serviceLoadOffset = load.isOfRunToEnd() ? Long.MAX_VALUE : offset;

@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.state.store.StoreTime;
+import io.splashdam.streams.engine.order.Sequencer;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,8 +1,17 @@
 package io.splashdam.streams.engine.time;
 
-import static io.splashdam.streams.engine.time.WatermarkInput.NONE;
+import static io.splashdam.streams.engine.watermark.WatermarkInput.NONE;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.order.InputOrder;
+import io.splashdam.streams.engine.order.MergeState;
+import io.splashdam.streams.engine.order.Promise;
+import io.splashdam.streams.engine.order.TimedPosition;
+import io.splashdam.streams.engine.plan.order.Lineage;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
+import io.splashdam.streams.engine.watermark.HeldTimes;
+import io.splashdam.streams.engine.watermark.WriterTime;
 import io.splashdam.streams.kstream.Watermarks;
 import java.util.Map;
 import java.util.Objects;

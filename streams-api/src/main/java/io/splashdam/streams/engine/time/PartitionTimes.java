@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

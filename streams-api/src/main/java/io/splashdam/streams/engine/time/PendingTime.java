@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.order.PromiseQueue;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.util.function.LongUnaryOperator;
 
 /**

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.order.Sequencer;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
 import io.splashdam.streams.processor.TaskId;
 
 /** What the classes of this package need from a task, which depends on them. Owned by the task's thread. */

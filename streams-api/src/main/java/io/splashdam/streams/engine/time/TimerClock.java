@@ -1,7 +1,10 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.plan.order.InputWait;
 import io.splashdam.streams.engine.time.ApplicationClock.Input;
 import io.splashdam.streams.engine.time.ApplicationClock.Progress;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;

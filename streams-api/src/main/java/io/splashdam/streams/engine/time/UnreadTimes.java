@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,5 +1,11 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.order.Promise;
+import io.splashdam.streams.engine.order.PromiseQueue;
+import io.splashdam.streams.engine.order.TimedPosition;
+import io.splashdam.streams.engine.watermark.HeldTimes;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
+import io.splashdam.streams.engine.watermark.WriterTime;
 import java.util.function.LongUnaryOperator;
 
 /**

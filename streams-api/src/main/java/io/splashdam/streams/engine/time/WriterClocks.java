@@ -1,5 +1,12 @@
 package io.splashdam.streams.engine.time;
 
+import io.splashdam.streams.engine.order.Promise;
+import io.splashdam.streams.engine.order.TimedPosition;
+import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.watermark.CombinedWatermark;
+import io.splashdam.streams.engine.watermark.HeldTimes;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
+import io.splashdam.streams.engine.watermark.WriterTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;

@@ -1,14 +1,11 @@
 /**
- * Decides in which order operators receive their records, and how event time advances (docs/internals/order.md#the-order).
+ * Advances the event time of each operator, as far as watermarks and holds allow (docs/internals/order.md#holds).
  *
  * <pre>
- *   OrderPlan: where order is needed      Position: the place of a record
- *   lanes ─► Merge ─► operators ─► Sequencer, behind asynchronous calls ─► sinks, which write positions
- *              ▲ PromiseQueue ◄─ UpstreamProgress ◄─ what the writers have committed
- *   PartitionClock ─► GroupClock ─► TaskClock ─► the EventClock of each operator     watermarks and holds
+ *   WriterClock, InputHold ─► PartitionClock ─► GroupClock ─► TaskClock ─► the EventClock of each operator
  * </pre>
  *
- * <p>The package has no threads, clocks or I/O. Plans are immutable, and all else is owned by a stream thread.
+ * <p>The package has no threads or I/O, and does not read the wall clock. Its state is owned by a stream thread.
  */
 @NullMarked
 package io.splashdam.streams.engine.time;

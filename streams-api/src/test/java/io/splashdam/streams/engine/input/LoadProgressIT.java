@@ -7,7 +7,7 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.time.Load;
+import io.splashdam.streams.engine.source.Snapshot;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LoadProgressIT {
     private static final long MINUTE_MS = 60_000;
-    private static final Load LOAD = new Load(new Load.Origin("revenue", "orders"), 7, true);
+    private static final Snapshot LOAD = new Snapshot(new Snapshot.Origin("revenue", "orders"), 7, true);
 
     private final Splashdam broker = Splashdam.inMemory();
     private final LogClient logClient = Embedded.on(broker).unwrap(LogClient.class);

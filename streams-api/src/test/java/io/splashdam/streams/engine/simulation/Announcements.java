@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.streams.engine.changes.Neighbors;
 import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.plan.TaskPlan;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ final class Announcements {
 
     private final Map<String, TopologySummary> summaries = new TreeMap<>();
 
-    Neighbors neighborsOf(Application own) {
+    Neighbors neighborsOf(OrderedApplication own) {
         Set<String> claims = Neighbors.claims(own, summaries.values(), topic -> false);
         return Neighbors.find(List.of(own), List.of(), summaries.values(), claims, each -> each);
     }

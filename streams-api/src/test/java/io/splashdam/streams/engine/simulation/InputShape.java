@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.simulation;
 
-import io.splashdam.streams.engine.time.InputWait;
+import io.splashdam.streams.engine.plan.order.InputWait;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

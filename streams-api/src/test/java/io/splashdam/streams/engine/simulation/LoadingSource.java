@@ -3,10 +3,10 @@ package io.splashdam.streams.engine.simulation;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LoadState;
+import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
-import io.splashdam.streams.engine.time.InputWait;
-import io.splashdam.streams.engine.time.Load;
-import io.splashdam.streams.engine.time.LoadHeader;
+import io.splashdam.streams.engine.plan.order.InputWait;
+import io.splashdam.streams.engine.source.Snapshot;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -22,7 +22,7 @@ import java.util.Set;
  * but newer than the one before. The source needs several transactions for a load, pauses between them, and restarts.
  */
 final class LoadingSource implements Disruption {
-    private static final Load.Origin ORIGIN = new Load.Origin("files", "source");
+    private static final Snapshot.Origin ORIGIN = new Snapshot.Origin("files", "source");
     private static final String OFFSETS = ORIGIN.pipeline() + CompactedTopic.PIPELINE_SUFFIX;
 
     private static final int MAX_PAUSE_STEPS = 80;
@@ -129,13 +129,14 @@ final class LoadingSource implements Disruption {
         pending = committed.isOpen()
                 ? new LoadState(committed.number(), committed.transactions() + 1, staysOpen)
                 : new LoadState(Math.max(committed.number() + 1, clock.millis()), 1, staysOpen);
-        Load load = new Load(ORIGIN, pending.number(), isAtStart && hasOneStream);
+        Snapshot load = new Snapshot(ORIGIN, pending.number(), isAtStart && hasOneStream);
         Set<TopicPartition> named = new HashSet<>();
         for (SourceRecord record : left.subList(0, pendingRecords)) {
             Trace.print("loading %s", record);
             Message plain = record.message();
             transaction.append(
-                    record.partition(), named.add(record.partition()) ? plain.with(LoadHeader.naming(load)) : plain);
+                    record.partition(),
+                    named.add(record.partition()) ? plain.with(SnapshotHeader.naming(load)) : plain);
         }
         transaction
                 .topic(OFFSETS)

@@ -2,9 +2,9 @@ package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.Renewals;
-import io.splashdam.streams.engine.time.Chain;
-import io.splashdam.streams.engine.time.CommitMetadata;
+import io.splashdam.streams.engine.plan.order.Chain;
 import io.splashdam.streams.engine.time.PartitionClock;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;

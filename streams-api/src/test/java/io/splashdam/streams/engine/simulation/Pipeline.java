@@ -11,8 +11,8 @@ import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.plan.ThreadPlan;
+import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.task.DefaultSerdes;
-import io.splashdam.streams.engine.time.OrderPlan.Application;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
@@ -127,7 +127,7 @@ record Pipeline(
     }
 
     Neighbors neighbors(String id) {
-        return announcements.neighborsOf(new Application(id, applications.get(id), false));
+        return announcements.neighborsOf(new OrderedApplication(id, applications.get(id), false));
     }
 
     /** Returns the topology of an application with the sub-topologies that the planner gives it. */

@@ -1,8 +1,11 @@
 package io.splashdam.streams.engine.time;
 
-import static io.splashdam.streams.engine.time.HeldTimes.NOTHING;
+import static io.splashdam.streams.engine.watermark.HeldTimes.NOTHING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.streams.engine.order.PositionHeader;
+import io.splashdam.streams.engine.plan.order.InputWait;
+import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.LongConsumer;

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.time.OperatorTimes;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

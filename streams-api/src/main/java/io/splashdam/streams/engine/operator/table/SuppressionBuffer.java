@@ -10,7 +10,7 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.stores.own.KeysByTime;
-import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.io.File;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -10,7 +10,7 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.JoinLimit;
-import io.splashdam.streams.engine.time.OperatorTimes;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
 
 /** Reads a table of windows or sessions by its windowed keys. Owned by the task's thread. */
 final class WindowedLookup implements TableView.Lookup {

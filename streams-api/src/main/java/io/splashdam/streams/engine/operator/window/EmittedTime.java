@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.TaskProgress;
-import io.splashdam.streams.engine.time.OperatorTimes;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

@@ -18,7 +18,7 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
 import io.splashdam.streams.engine.time.Emit;
 import io.splashdam.streams.engine.time.EventClock;
-import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
 import java.util.List;

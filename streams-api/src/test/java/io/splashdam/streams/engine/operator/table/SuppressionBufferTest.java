@@ -9,7 +9,7 @@ import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.time.HeldTimes;
+import io.splashdam.streams.engine.watermark.HeldTimes;
 import io.splashdam.streams.serde.JsonSerde;
 import java.nio.file.Path;
 import java.util.Collections;

@@ -1,0 +1,148 @@
+package io.splashdam.streams.engine.order;
+
+import io.splashdam.broker.record.RowBlock;
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.source.LineHeader;
+import io.splashdam.streams.engine.watermark.HeldTimes;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongUnaryOperator;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads the last header of a record in a topic of the user that a later part of the pipeline reads.
+ *
+ * <pre>
+ *   splashdam.position   version:1  writer  timed-position      a zig-zag varint, and a {@link TimedPosition}
+ * </pre>
+ */
+public final class PositionHeader {
+    /** The writer of records that do not name one. */
+    public static final long NO_WRITER = 0;
+
+    /** Other headers have this key too, and a negative first byte: a {@link SnapshotHeader}, and that of a copy in a pipeline. */
+    public static final String KEY = "splashdam.position";
+
+    private static final byte VERSION = 2;
+
+    private PositionHeader() {}
+
+    /** Finds the writers of records whose positions are not needed. Owned by one thread. */
+    public static final class Writers {
+        private final TimedPosition ignored = new TimedPosition(new Position());
+
+        /** Returns the writer of a record, or {@link #NO_WRITER} if it has no valid header. */
+        public long of(List<Header> headers, int partition) {
+            return read(headers, partition, ignored);
+        }
+    }
+
+    /** Changes positions for a log in which their source records have other offsets (ADR 240). Owned by one thread. */
+    public static final class Mover {
+        private final Map<Long, LongUnaryOperator> offsetsBySource = new HashMap<>();
+        private final TimedPosition timed = new TimedPosition(new Position());
+        private final ByteSink buffer = new ByteSink(64);
+
+        /** Sets the function that returns the new offsets for the records of a writer in a partition. */
+        public void put(String topic, long writer, int partition, LongUnaryOperator offsets) {
+            offsetsBySource.put(Position.source(topic, writer, partition, true), offsets);
+            offsetsBySource.put(Position.source(topic, writer, partition, false), offsets);
+        }
+
+        /** Returns the headers of a record, with the new offset in its position if it has one. */
+        public List<Header> move(List<Header> headers, int partition) {
+            long writer = read(headers, partition, timed);
+            Position position = timed.position();
+            // A WriterHeader has a negative writer, and no position.
+            LongUnaryOperator offsets = writer > NO_WRITER ? offsetsBySource.get(position.number(1)) : null;
+            if (offsets == null || position.length() <= 2) {
+                return headers;
+            }
+            // A position counts rows, and each offset has room for those of a block.
+            long offset = position.number(2) / RowBlock.MAX_ROWS;
+            position.add(2, (offsets.applyAsLong(offset) - offset) * RowBlock.MAX_ROWS);
+            return add(headers, writer, timed, buffer);
+        }
+    }
+
+    /** Returns the headers with that of a position. */
+    public static List<Header> add(List<Header> headers, long writer, TimedPosition timedPosition, ByteSink buffer) {
+        buffer.clear();
+        buffer.writeByte(VERSION);
+        buffer.writeVarlong(writer);
+        timedPosition.write(new TimedPosition(new Position()), buffer);
+        Header added = new RecordHeader(KEY, Arrays.copyOf(buffer.array(), buffer.size()));
+        if (headers.isEmpty()) {
+            return List.of(added);
+        }
+        List<Header> all = new ArrayList<>(headers);
+        all.removeIf(PositionHeader::isOwn);
+        all.add(added);
+        return all;
+    }
+
+    /** Returns the headers without that of a position, a {@link WriterHeader} and a {@link LineHeader}. */
+    public static List<Header> remove(List<Header> headers) {
+        int hidden = 0;
+        for (int i = 0; i < headers.size(); i++) {
+            hidden += isHidden(headers.get(i)) ? 1 : 0;
+        }
+        if (hidden == 0) {
+            return headers;
+        }
+        return hidden == headers.size()
+                ? List.of()
+                : headers.stream().filter(header -> !isHidden(header)).toList();
+    }
+
+    private static boolean isHidden(Header header) {
+        return isOwn(header) || LineHeader.KEY.equals(header.key());
+    }
+
+    /** Reads the timed position of a record, and returns its writer. Returns {@link #NO_WRITER} if it has no valid header. */
+    public static long read(List<Header> headers, int partition, TimedPosition into) {
+        into.setTimes(WatermarkInput.NONE, HeldTimes.NOTHING);
+        Header header = find(headers);
+        byte[] value = header == null ? null : header.value();
+        if (header == null || value == null || value.length == 0) {
+            return NO_WRITER;
+        }
+        try {
+            ByteBuffer bytes = ByteBuffer.wrap(value);
+            if (WriterHeader.KEY.equals(header.key())) {
+                return WriterHeader.read(bytes, partition, into);
+            }
+            if (bytes.get() != VERSION) {
+                return NO_WRITER;
+            }
+            long writer = Varlongs.read(bytes);
+            into.clear();
+            into.read(bytes);
+            return writer;
+        } catch (BufferUnderflowException e) {
+            return NO_WRITER;
+        }
+    }
+
+    private static boolean isOwn(Header header) {
+        return WriterHeader.KEY.equals(header.key()) || KEY.equals(header.key());
+    }
+
+    /** Interceptors of the producer may have added headers behind it. */
+    static @Nullable Header find(List<Header> headers) {
+        for (int i = headers.size() - 1; i >= 0; i--) {
+            if (isOwn(headers.get(i))) {
+                return headers.get(i);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,70 @@
+package io.splashdam.streams.engine.plan.order;
+
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Says how records pass the exchanges in memory between sub-topologies that take their records in one order. Immutable. */
+final class ExchangeOrder {
+    private final Depths depths;
+    private final Set<String> deliveredAtOnce = new HashSet<>();
+    private final Set<String> queued = new HashSet<>();
+    private final boolean readsResults;
+
+    /** @param allowsBatches true if an exchange keeps the order although it passes several records at a time */
+    ExchangeOrder(
+            Collection<Part> together,
+            Set<String> exchanges,
+            Observers observers,
+            OrderedTopics topics,
+            boolean allowsBatches) {
+        Set<String> ordered = new HashSet<>();
+        boolean merges = false;
+        for (Part part : together) {
+            for (SourceNode source : part.subTopology().sources()) {
+                for (String topic : source.topics()) {
+                    if (exchanges.contains(topic) && observers.needsOrder(part, source.name())) {
+                        ordered.add(topic);
+                    } else if (topics.isMerged(topic) && source.timestampExtractor() == null) {
+                        merges = true;
+                    }
+                }
+            }
+        }
+        ProcessorTopology topology = together.iterator().next().application().topology();
+        this.readsResults = merges;
+        this.depths =
+                new Depths(topology, together.stream().map(Part::subTopology).toList(), ordered);
+        for (String topic : ordered) {
+            if (!depths.isEven() && Depths.steps(topology, topic) > 0) {
+                queued.add(topic);
+            } else if (!allowsBatches) {
+                deliveredAtOnce.add(topic);
+            }
+        }
+    }
+
+    boolean isDeliveredAtOnce(String topic) {
+        return deliveredAtOnce.contains(topic);
+    }
+
+    boolean isQueued(String topic) {
+        return queued.contains(topic);
+    }
+
+    int level(int subTopology) {
+        return depths.level(subTopology);
+    }
+
+    boolean readsResults() {
+        return readsResults;
+    }
+
+    /** Returns true if all results are ordered by depth; see {@link OrderPlan#isExact}. */
+    boolean isExact() {
+        return depths.isEven() || !readsResults;
+    }
+}

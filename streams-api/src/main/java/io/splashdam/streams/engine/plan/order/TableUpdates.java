@@ -1,0 +1,146 @@
+package io.splashdam.streams.engine.plan.order;
+
+import io.splashdam.state.StoreShape;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the nodes that get each update of a table, and the sinks that merge these updates again (ADR 164). Immutable. */
+public final class TableUpdates {
+    private final OrderPlan plan;
+    private final Part part;
+
+    /**
+     * Describes a sink that gets exactly one record for each update of a table.
+     *
+     * @param path the nodes behind {@code toStream}, up to and including the sink
+     * @param store the store whose cache would merge the updates if the key stayed the same
+     */
+    public record MergedSink(SinkNode sink, List<String> path, String store) {}
+
+    TableUpdates(OrderPlan plan, Part part) {
+        this.plan = plan;
+        this.part = part;
+    }
+
+    public List<MergedSink> mergedSinks() {
+        return part.subTopology().sinks().stream()
+                .filter(this::mayDelay)
+                .flatMap(sink -> merged(sink).stream())
+                .toList();
+    }
+
+    /** Delayed records must not be overtaken by event time, or by the records of another sink for the same topic. */
+    private boolean mayDelay(SinkNode sink) {
+        return !plan.needsOrder(part.subTopology(), sink.name())
+                && !plan.hasPositions(sink.topic())
+                && !plan.isBehindHolders(part.subTopology().id())
+                && !part.application().topology().isRepartition(sink.topic())
+                && part.subTopology().sinks().stream().allMatch(other -> other.topicExtractor() == null)
+                && part.sinksOf(sink.topic()).count() == 1;
+    }
+
+    private Optional<MergedSink> merged(SinkNode sink) {
+        List<String> path = new ArrayList<>();
+        boolean changesKeys = false;
+        TopologyNode node = sink;
+        do {
+            if (node.parents().size() != 1) {
+                return Optional.empty();
+            }
+            path.add(0, node.name());
+            node = parents(node).findFirst().orElseThrow();
+            changesKeys |= is(node, OperatorKind.SELECT_KEY, OperatorKind.MAP);
+        } while (is(node, OperatorKind.SELECT_KEY, OperatorKind.MAP, OperatorKind.MAP_VALUES, OperatorKind.PASS));
+        return changesKeys && is(node, OperatorKind.TO_STREAM)
+                ? cacheBefore(node).map(store -> new MergedSink(sink, List.copyOf(path), store))
+                : Optional.empty();
+    }
+
+    /** Returns a store if all updates that reach a node come from tables with a cache. */
+    private Optional<String> cacheBefore(TopologyNode node) {
+        List<Optional<String>> stores = parents(node)
+                .map(parent -> is(parent, OperatorKind.MAP_VALUES, OperatorKind.PASS, OperatorKind.TABLE_JOIN)
+                        ? cacheBefore(parent)
+                        : cachedStore(part, parent))
+                .toList();
+        return stores.stream().allMatch(Optional::isPresent) ? stores.get(0) : Optional.empty();
+    }
+
+    /** Returns the store of a table that merges its updates unless they are observed. */
+    static Optional<String> cachedStore(Part part, @Nullable TopologyNode node) {
+        if (!(node instanceof ProcessorNode table)
+                || !(table.operator().kind().isAggregation()
+                        || is(table, OperatorKind.TABLE_SOURCE, OperatorKind.DERIVED_TABLE))) {
+            return Optional.empty();
+        }
+        return part.subTopology().stores().stream()
+                .filter(store ->
+                        table.stores().contains(store.name()) && store.shape().kind() != StoreShape.Kind.VERSIONED)
+                .map(StoreSpec::name)
+                .filter(store ->
+                        part.application().topology().storeSerdes(store).isCached())
+                .findFirst();
+    }
+
+    /** Returns true for an aggregation whose updates only go to output topics, so that no watermark can overtake them. */
+    public boolean mayCacheWithWatermarks(TopologyNode node) {
+        return node instanceof ProcessorNode table
+                && table.operator().kind().isAggregation()
+                && onlyWritesOutputs(node);
+    }
+
+    private boolean onlyWritesOutputs(TopologyNode node) {
+        if (node instanceof SinkNode sink) {
+            return !plan.hasPositions(sink.topic())
+                    && !part.application().topology().isRepartition(sink.topic());
+        }
+        return part.subTopology().childrenOf(node.name()).stream()
+                .allMatch(child -> !plan.needsOrder(part.subTopology(), child.name())
+                        && (!(child instanceof ProcessorNode next)
+                                || next.stores().isEmpty())
+                        && onlyWritesOutputs(child));
+    }
+
+    /** Says why a node makes a table forward each update. Returns an empty text for all other nodes. */
+    public String describe(TopologyNode node) {
+        if (plan.watermarkBoundMs(part.subTopology().id()) >= 0) {
+            return cachedStore(part, node)
+                    .filter(store ->
+                            !part.subTopology().childrenOf(node.name()).isEmpty() && !mayCacheWithWatermarks(node))
+                    .map(store ->
+                            "forwards each update of store " + store + ", because watermarks must not overtake them")
+                    .orElse("");
+        }
+        boolean hasReaders = node instanceof SinkNode sink
+                && plan.hasPositions(sink.topic())
+                && !part.application().topology().isRepartition(sink.topic());
+        List<String> stores = plan.observers().observedTables(part, node.name(), hasReaders);
+        if (stores.isEmpty()) {
+            return "";
+        }
+        return "needs each update of store " + String.join(" and ", stores)
+                + (hasReaders ? " for the readers of its topic" : "")
+                + mergedSinks().stream()
+                        .filter(merged -> merged.path.contains(node.name()))
+                        .map(merged -> "; the results for topic " + merged.sink.topic() + " are merged again")
+                        .collect(Collectors.joining());
+    }
+
+    private Stream<TopologyNode> parents(TopologyNode node) {
+        return part.subTopology().nodes().stream().filter(each -> node.parents().contains(each.name()));
+    }
+
+    private static boolean is(TopologyNode node, OperatorKind... anyOf) {
+        return Stream.of(anyOf).anyMatch(kind -> kind.is(node));
+    }
+}

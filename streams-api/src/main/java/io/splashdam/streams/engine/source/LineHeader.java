@@ -1,0 +1,117 @@
+package io.splashdam.streams.engine.source;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.streams.engine.order.PositionHeader;
+import java.util.List;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads the header that names the line from which a source has read a record (ADR 182), for messages.
+ * A source can put a mark before it, by which it finds its records in the topic (ADR 217).
+ * Functions and sinks do not see it, because {@link PositionHeader#remove} removes it.
+ *
+ * <pre>
+ *   _sdl   orders.csv:17      UTF-8; the name of the file without its directory, and the first line of the record
+ *   _sdl   orders.csv:2*      the first row that a source has read since it opened a file with fixed columns
+ *   _sdl   orders.parquet:r5  the fifth row of a file that has no lines; a * may follow here too
+ *   _sdl   MARK/orders.csv:17 the same with a mark
+ *   _sdl   MARK/              a mark on a record without a line
+ * </pre>
+ */
+public final class LineHeader {
+    /** The key is short, because each record of a file has it. */
+    public static final String KEY = "_sdl";
+
+    private static final char FIRST_ROW = '*';
+    private static final String ROW = "r";
+
+    private static final char MARK_END = '/';
+
+    private LineHeader() {}
+
+    /** Returns the name of a file after a mark, for the other methods. A mark consists of ASCII and has no slash. */
+    public static String marked(String mark, String file) {
+        return mark.isEmpty() ? file : mark + MARK_END + file;
+    }
+
+    /** Returns the header of a record that has a mark, but no line. */
+    public static Header ofMark(String mark) {
+        return new RecordHeader(KEY, (mark + MARK_END).getBytes(UTF_8));
+    }
+
+    /** Returns the mark of a record, or null if it has none. */
+    public static @Nullable String markOf(List<Header> headers) {
+        Header header = findAny(headers);
+        byte[] value = header == null ? null : header.value();
+        for (int i = 0; value != null && i < value.length; i++) {
+            if (value[i] == MARK_END) {
+                return new String(value, 0, i, UTF_8);
+            }
+        }
+        return null;
+    }
+
+    /** @param line counted from 1 */
+    public static Header of(String file, long line) {
+        return new RecordHeader(KEY, (file + ':' + line).getBytes(UTF_8));
+    }
+
+    /** Returns the header of a row whose columns readers are to compare with their classes. */
+    public static Header ofFirstRow(String file, long line) {
+        return new RecordHeader(KEY, (file + ':' + line + FIRST_ROW).getBytes(UTF_8));
+    }
+
+    /** Returns the header of a row of Parquet, which is counted from 1. {@code isFirst} means the same as {@link #ofFirstRow}. */
+    public static Header ofRow(String file, long row, boolean isFirst) {
+        String text = file + ':' + ROW + row;
+        return new RecordHeader(KEY, (isFirst ? text + FIRST_ROW : text).getBytes(UTF_8));
+    }
+
+    /** Returns true for a header of {@link #ofFirstRow}. */
+    public static boolean isFirstRow(Header header) {
+        byte[] value = header.value();
+        return value != null && value.length > 0 && value[value.length - 1] == FIRST_ROW;
+    }
+
+    /** Returns the header of a record if it names a line, or null. */
+    public static @Nullable Header find(List<Header> headers) {
+        Header header = findAny(headers);
+        byte[] value = header == null ? null : header.value();
+        return value != null && value.length > 0 && value[value.length - 1] == MARK_END ? null : header;
+    }
+
+    /** Returns the header of a record, also if it has only a mark, or null. */
+    public static @Nullable Header findAny(List<Header> headers) {
+        for (int i = 0; i < headers.size(); i++) {
+            if (KEY.equals(headers.get(i).key())) {
+                return headers.get(i);
+            }
+        }
+        return null;
+    }
+
+    /** Returns a text such as {@code orders.csv line 17}, or null if there is no valid header. */
+    public static @Nullable String describe(@Nullable Header header) {
+        byte[] value = header == null ? null : header.value();
+        if (header == null || value == null) {
+            return null;
+        }
+        String text = new String(value, 0, value.length - (isFirstRow(header) ? 1 : 0), UTF_8);
+        int colon = text.lastIndexOf(':');
+        if (colon < 0) {
+            return null;
+        }
+        String number = text.substring(colon + 1);
+        return text.substring(text.lastIndexOf(MARK_END, colon) + 1, colon)
+                + (number.startsWith(ROW) ? " row " + number.substring(ROW.length()) : " line " + number);
+    }
+
+    /** Returns the end of a position in a message, such as {@code , from orders.csv line 17}, or an empty text. */
+    public static String suffix(@Nullable Header header) {
+        String line = describe(header);
+        return line == null ? "" : ", from " + line;
+    }
+}
