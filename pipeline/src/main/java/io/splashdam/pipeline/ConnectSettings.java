@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * meaning is the same.
  *
  * @param commitIntervalMs {@code commit.interval.ms}: the longest time that records wait for others before they are
- *     committed together
+ *     committed together. With the default, a source in a bounded run may wait longer for 10,000 records
  * @param maxCommitBytes {@code commit.max.bytes}: the size at which a commit happens before the interval ends. It also
  *     limits the memory of a task. -1 for the default; see {@link #commitBytes}
  * @param pollIntervalMs {@code poll.interval.ms}: the longest delay before the next poll of a source that had no records

@@ -8,6 +8,7 @@ import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.commit.MinimumCommit;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -242,7 +243,21 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             // Clients are waiting. The requests that arrive during this commit share the next one.
             return true;
         }
-        return pendingBytes >= maxCommitBytes() || clock.millis() - firstPendingMs >= settings.commitIntervalMs();
+        if (pendingBytes >= maxCommitBytes()) {
+            return true;
+        }
+        long ageMs = clock.millis() - firstPendingMs;
+        return ageMs >= settings.commitIntervalMs() && minimumCommit().isReached(pendingRecords, ageMs);
+    }
+
+    /** Applications commit when they have no more input, so a small run has to give them its records in one transaction. */
+    private MinimumCommit minimumCommit() {
+        boolean isBounded = settings.isOnce() && !supervisor().isService();
+        boolean hasDefaultInterval =
+                settings.commitIntervalMs() == ConnectSettings.defaults().commitIntervalMs();
+        return isBounded && hasDefaultInterval
+                ? MinimumCommit.within(logClient.transactionTimeoutMs())
+                : MinimumCommit.NONE;
     }
 
     private long maxCommitBytes() {

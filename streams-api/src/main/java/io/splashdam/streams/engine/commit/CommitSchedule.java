@@ -4,7 +4,7 @@ package io.splashdam.streams.engine.commit;
  * Decides when to commit. While there is input to process, a commit begins one interval after the end of the last one,
  * so that slow commits cover more records, or when a limit has been reached. When all input has been processed and no commit is pending, it begins earlier, because neither the
  * thread nor the disk is busy. While the thread is behind its input, the interval grows to the time for which it has been behind
- * (ADR 205).
+ * (ADR 205). In a bounded run, a thread that can continue also waits for the {@link MinimumCommit}.
  *
  * <p>Has no side effects and reads no clock.
  */
@@ -18,14 +18,23 @@ public final class CommitSchedule {
     /** When the thread last had no records left that it could process. */
     private long caughtUpMs;
 
+    /** When the thread last had no uncommitted work. */
+    private long cleanMs;
+
+    private long uncommittedRecords;
+
+    /** True if the run is bounded, and the thread need not wait for anything. */
+    private boolean needsMinimum;
+
     /**
      * Holds the times between two commits.
      *
      * @param idleMs the minimum if there is no more input
      * @param busyMs the time if there is more input
      * @param backlogMs the maximum if the thread has been behind its input for long
+     * @param minimum the least work of a commit in a bounded run
      */
-    public record Intervals(long idleMs, long busyMs, long backlogMs) {
+    public record Intervals(long idleMs, long busyMs, long backlogMs, MinimumCommit minimum) {
         public Intervals {
             idleMs = Math.min(idleMs, busyMs);
             backlogMs = Math.max(busyMs, backlogMs);
@@ -69,6 +78,7 @@ public final class CommitSchedule {
         this.lastMs = nowMs;
         this.endedMs = nowMs;
         this.caughtUpMs = nowMs;
+        this.cleanMs = nowMs;
     }
 
     /** Called after each time slice. A thread is behind if it has made progress, and more records are waiting. */
@@ -78,22 +88,48 @@ public final class CommitSchedule {
         }
     }
 
+    /**
+     * Called after each time slice.
+     *
+     * @param continuesBoundedRun true if the run is bounded, and the thread has made progress or has a record that it can process
+     */
+    public void onProcessed(int records, boolean continuesBoundedRun) {
+        uncommittedRecords += records;
+        needsMinimum = continuesBoundedRun;
+    }
+
     /** @param hasRead false if the last poll has found no records */
     public Step next(long nowMs, Work work, boolean hasRead) {
         if (work.isCommitting) {
             endedMs = nowMs;
         }
-        if (work.pressure == Pressure.NONE && !(work.hasUncommitted && dueInMs(nowMs, hasRead || work.isBusy()) == 0)) {
+        if (!work.hasUncommitted) {
+            onClean(nowMs);
+        }
+        if (work.pressure == Pressure.NONE && !isDue(nowMs, work, hasRead)) {
             return Step.CONTINUE;
         }
 
         return work.pressure == Pressure.COMMIT ? Step.COMMIT : Step.BEGIN_COMMIT;
     }
 
+    private boolean isDue(long nowMs, Work work, boolean hasRead) {
+        if (!work.hasUncommitted || dueInMs(nowMs, hasRead || work.isBusy()) > 0) {
+            return false;
+        }
+        return !needsMinimum || intervals.minimum.isReached(uncommittedRecords, nowMs - cleanMs);
+    }
+
+    private void onClean(long nowMs) {
+        cleanMs = nowMs;
+        uncommittedRecords = 0;
+    }
+
     /** Starts the next interval. The time that the commit has taken so far does not count. */
     public void onCommit(long nowMs) {
         lastMs = nowMs;
         endedMs = nowMs;
+        onClean(nowMs);
     }
 
     /** Called when the thread has waited for a pending commit. Otherwise the wait would use up the next interval. */

@@ -271,6 +271,11 @@ public final class RecordDispatcher {
         return isPaused;
     }
 
+    /** Returns true in a run to the end of the input, and false in a service. */
+    public boolean isBounded() {
+        return context.applicationClock().isBounded();
+    }
+
     /** Returns true while the input has a limit. */
     public boolean hasInputLimit() {
         return context.isStopped();

@@ -17,6 +17,7 @@ import io.splashdam.streams.engine.order.ReplayTimes;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.time.ApplicationClock.Input;
+import io.splashdam.streams.engine.order.ReplayTimes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -133,10 +134,7 @@ public final class ManagedApplication {
      * @param isService returns false in a run, where only records advance time
      */
     public void describeInput(BooleanSupplier isComplete, BooleanSupplier isService) {
-        clock().setInput(() -> {
-            Input ofComplete = isService.getAsBoolean() ? Input.LIVE : Input.BOUNDED;
-            return isComplete.getAsBoolean() ? ofComplete : Input.INCOMPLETE;
-        });
+        clock().setInput(isComplete, isService);
     }
 
     /** Lets a replay fire the timers that the wall clock had fired; see {@link StoredApplication#contributionOfClock}. */

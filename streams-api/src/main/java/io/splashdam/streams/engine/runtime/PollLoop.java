@@ -34,6 +34,7 @@ final class PollLoop {
     private final InstantSource clock;
     private final ThreadMetrics metrics;
     private final BooleanSupplier knowsAllPartitions;
+    private final BooleanSupplier hasMinimumCommit;
 
     /** True if records have been read that may be later than those of a new partition. */
     private boolean isAwaitingPlan;
@@ -43,12 +44,15 @@ final class PollLoop {
     private long awaitingSinceMs;
     private boolean hasWarned;
 
+    /** @param hasMinimumCommit returns true if the commits follow the rule of bounded runs (ADR 246) */
     PollLoop(
             ThreadTasks tasks,
             CommitSchedule schedule,
             InstantSource clock,
             ThreadMetrics metrics,
-            BooleanSupplier knowsAllPartitions) {
+            BooleanSupplier knowsAllPartitions,
+            BooleanSupplier hasMinimumCommit) {
+        this.hasMinimumCommit = hasMinimumCommit;
         this.knowsAllPartitions = knowsAllPartitions;
         this.tasks = tasks;
         this.engine = tasks.engine();
@@ -78,9 +82,12 @@ final class PollLoop {
         isPaused |= isPausing.getAsBoolean();
         isAwaitingPlan = (hasRead || isAwaitingPlan)
                 && (!knowsAllPartitions.getAsBoolean() || tasks.isOutdated() || engine.isOutdated());
-        boolean hasProgress = process() || hasRead;
+        int records = process();
+        boolean hasProgress = records > 0 || hasRead;
         CommitSchedule.Work work = work();
         schedule.onWorked(clock.millis(), hasProgress && work.hasQueued());
+        schedule.onProcessed(
+                records, hasMinimumCommit.getAsBoolean() && mayProcess() && (hasProgress || engine.hasNext()));
         commitIfDue(work, hasRead);
     }
 
@@ -132,17 +139,17 @@ final class PollLoop {
         return engine.isFilling() && !isPaused && tasks.canCommit() && !engine.hasPendingAsyncCalls();
     }
 
-    /** Returns true if records have been processed. */
-    private boolean process() {
+    /** Returns the number of records that have been processed. */
+    private int process() {
         if (mayFill()) {
             engine.fill();
-            return false;
+            return 0;
         }
         int records = mayProcess() && !isAwaitingPlan ? engine.processTimeSlice() : 0;
         if (records > 0) {
             metrics.processed(records);
         }
-        return records > 0;
+        return records;
     }
 
     private void commitIfDue(CommitSchedule.Work work, boolean hasRead) {

@@ -81,6 +81,7 @@ public final class StreamThread {
     private ThreadTasks tasks;
     private ThreadMetrics metrics = ThreadMetrics.NONE;
     private Set<TaskId> countedTasks = Set.of();
+    private boolean hasFailed;
 
     private volatile TaskEngine engine;
     private volatile RecordSource source;
@@ -199,7 +200,7 @@ public final class StreamThread {
 
     /** Returns the failure after which the thread does not continue, or null if it has been closed. */
     private @Nullable Throwable runAndRecover() {
-        for (boolean hasFailed = false; ; hasFailed = true) {
+        while (true) {
             try {
                 if (hasFailed) {
                     restart();
@@ -212,6 +213,7 @@ public final class StreamThread {
                 if (isClosing || e instanceof ShutdownRequest || !awaitRecovery(e)) {
                     return e;
                 }
+                hasFailed = true;
             }
         }
     }
@@ -329,7 +331,8 @@ public final class StreamThread {
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervals, clock.millis());
         requests.onNewEngine();
-        PollLoop pollLoop = new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions);
+        PollLoop pollLoop =
+                new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions, this::hasMinimumCommit);
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
@@ -344,6 +347,11 @@ public final class StreamThread {
             }
         }
         finishRebalance(pollLoop);
+    }
+
+    /** Each skipped record repeats the work since the last commit, so commits are not postponed after a failure. */
+    private boolean hasMinimumCommit() {
+        return !hasFailed && engine.dispatcher().isBounded();
     }
 
     /** A member cannot commit while it joins its group. Without a commit, the next run would repeat its outputs. */

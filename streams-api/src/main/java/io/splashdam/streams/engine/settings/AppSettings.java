@@ -4,6 +4,7 @@ import io.splashdam.broker.storage.Schemes;
 import io.splashdam.streams.KafkaClientSupplier;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.commit.CommitSchedule;
+import io.splashdam.streams.engine.commit.MinimumCommit;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -276,12 +277,13 @@ public final class AppSettings {
                         isOn("tasks.follow.threads") && exchange().isEmpty()));
     }
 
-    /** Returns the times between commits. A backlog lengthens them, unless the user or Kafka Streams has fixed the interval. */
+    /** Returns the times between commits. A backlog or a bounded run lengthens them, unless the user or Kafka Streams has fixed the interval. */
     public CommitSchedule.Intervals commitIntervals(LogClient logClient) {
         long busyMs = number("commit.interval.ms");
         boolean isFixed = given.containsKey("commit.interval.ms") || Profile.isKafkaStreams();
         long backlogMs = isFixed ? busyMs : Math.min(BACKLOG_COMMIT_INTERVAL_MS, logClient.transactionTimeoutMs() / 4);
-        return new CommitSchedule.Intervals(idleCommitIntervalMs(logClient), busyMs, backlogMs);
+        MinimumCommit minimum = isFixed ? MinimumCommit.NONE : MinimumCommit.within(logClient.transactionTimeoutMs());
+        return new CommitSchedule.Intervals(idleCommitIntervalMs(logClient), busyMs, backlogMs, minimum);
     }
 
     /** Returns {@code commit.idle.interval.ms}, or else a given {@code commit.interval.ms}, or else what suits the log. */

@@ -90,7 +90,8 @@ final class KafkaStreamsSettings extends SettingTable {
         define("commit.interval.ms", Type.LONG, Profile.ACTIVE.commitIntervalMs(), atLeast(0))
                 .means("The time between commits while there is more input. With exactly-once processing, readers"
                         + " see results only after their commit. Unless it is set, it grows to a second while a thread is behind"
-                        + " its input, except with the jar that replaces Kafka Streams.");
+                        + " its input, except with the jar that replaces Kafka Streams. Unless it is set, a bounded run also waits"
+                        + " for 10,000 records, but at most for a quarter of the transaction timeout.");
         define(
                         "default.interactive.query.isolation.level",
                         Type.STRING,

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -20,7 +20,8 @@ public final class ApplicationClock {
     private static final String LAG = "lag";
 
     private final Map<String, Progress> byOperator = new ConcurrentHashMap<>();
-    private volatile Supplier<Input> input = () -> Input.LIVE;
+    private volatile BooleanSupplier isComplete = () -> true;
+    private volatile BooleanSupplier isService = () -> true;
 
     private volatile Map<String, Long> earlier = Map.of();
 
@@ -49,13 +50,22 @@ public final class ApplicationClock {
         }
     }
 
-    /** Lets a pipeline describe the input. The stream threads call the supplier often. Without this call, the input is live. */
-    public void setInput(Supplier<Input> state) {
-        input = state;
+    /** Lets a pipeline describe the input. The stream threads call the suppliers often. Without this call, the input is live. */
+    public void setInput(BooleanSupplier isComplete, BooleanSupplier isService) {
+        this.isComplete = isComplete;
+        this.isService = isService;
     }
 
     public Input input() {
-        return input.get();
+        if (!isComplete.getAsBoolean()) {
+            return Input.INCOMPLETE;
+        }
+        return isBounded() ? Input.BOUNDED : Input.LIVE;
+    }
+
+    /** Returns true in a run to the end of the input, also while that input is incomplete. */
+    public boolean isBounded() {
+        return !isService.getAsBoolean();
     }
 
     /**

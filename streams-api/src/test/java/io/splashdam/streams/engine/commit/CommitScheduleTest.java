@@ -17,7 +17,9 @@ class CommitScheduleTest {
     private static final Work CALLING = new Work(true, false, true, false, Pressure.NONE);
     private static final Work QUEUED = new Work(true, false, false, true, Pressure.NONE);
 
-    private final CommitSchedule times = new CommitSchedule(new Intervals(5, 100, 100), 1_000);
+    private final CommitSchedule times = new CommitSchedule(new Intervals(5, 100, 100, MinimumCommit.NONE), 1_000);
+    private final CommitSchedule run =
+            new CommitSchedule(new Intervals(0, 100, 1_000, MinimumCommit.within(10_000)), 0);
 
     @Test
     void commitIsDueAfterTheIntervalWhileThereIsInput() {
@@ -41,7 +43,7 @@ class CommitScheduleTest {
 
     @Test
     void withoutAnIdleIntervalOnlyAPendingCommitOrMoreInputDelaysACommit() {
-        CommitSchedule atOnce = new CommitSchedule(new Intervals(0, 100, 100), 1_000);
+        CommitSchedule atOnce = new CommitSchedule(new Intervals(0, 100, 100, MinimumCommit.NONE), 1_000);
 
         assertThat(atOnce.next(1_000, DONE, false)).isEqualTo(Step.BEGIN_COMMIT);
         assertThat(atOnce.next(1_000, DONE, true)).isEqualTo(Step.CONTINUE);
@@ -89,13 +91,13 @@ class CommitScheduleTest {
 
     @Test
     void idleIntervalIsNeverLongerThanTheCommitInterval() {
-        assertThat(new CommitSchedule(new Intervals(5, 3, 3), 0).next(3, DONE, false))
+        assertThat(new CommitSchedule(new Intervals(5, 3, 3, MinimumCommit.NONE), 0).next(3, DONE, false))
                 .isEqualTo(Step.BEGIN_COMMIT);
     }
 
     @Test
     void theIntervalGrowsWhileTheThreadIsBehindAndShrinksAtOnce() {
-        var schedule = new CommitSchedule(new Intervals(5, 100, 1_000), 0);
+        var schedule = new CommitSchedule(new Intervals(5, 100, 1_000, MinimumCommit.NONE), 0);
         var queued = new CommitSchedule.Work(true, false, false, true, CommitSchedule.Pressure.NONE);
         List<Long> commitsMs = new ArrayList<>();
         for (long nowMs = 0; nowMs <= 4_100; nowMs += 10) {
@@ -106,5 +108,55 @@ class CommitScheduleTest {
             }
         }
         assertThat(commitsMs).containsExactly(100L, 200L, 400L, 800L, 1_600L, 2_600L, 3_600L, 4_000L, 4_100L);
+    }
+
+    @Test
+    void slowSmallRunCommitsOnlyAtTheEndOfItsInput() {
+        assertThat(run.next(60_000, NOTHING, false)).isEqualTo(Step.CONTINUE);
+        for (long nowMs = 60_500; nowMs <= 62_000; nowMs += 500) {
+            run.onProcessed(1, true);
+            assertThat(run.next(nowMs, QUEUED, false)).isEqualTo(Step.CONTINUE);
+        }
+
+        run.onProcessed(0, false);
+
+        assertThat(run.next(62_000, DONE, false)).isEqualTo(Step.BEGIN_COMMIT);
+    }
+
+    @Test
+    void largeRunCommitsAtTheIntervalWhenItHasEnoughRecords() {
+        run.onProcessed(10_000, true);
+        assertThat(run.next(99, QUEUED, true)).isEqualTo(Step.CONTINUE);
+        assertThat(run.next(100, QUEUED, true)).isEqualTo(Step.BEGIN_COMMIT);
+        run.onCommit(100);
+
+        run.onProcessed(9_999, true);
+        assertThat(run.next(200, QUEUED, true)).isEqualTo(Step.CONTINUE);
+        run.onProcessed(1, true);
+        assertThat(run.next(200, QUEUED, true)).isEqualTo(Step.BEGIN_COMMIT);
+    }
+
+    @Test
+    void runCommitsFewRecordsAfterAQuarterOfTheTransactionTimeout() {
+        run.onProcessed(1, true);
+
+        assertThat(run.next(2_499, QUEUED, true)).isEqualTo(Step.CONTINUE);
+        assertThat(run.next(2_500, QUEUED, true)).isEqualTo(Step.BEGIN_COMMIT);
+    }
+
+    @Test
+    void serviceOrWaitingRunCommitsFewRecordsAtTheInterval() {
+        run.onProcessed(1, false);
+
+        assertThat(run.waitMs(40, QUEUED)).isEqualTo(60);
+        assertThat(run.next(100, QUEUED, false)).isEqualTo(Step.BEGIN_COMMIT);
+    }
+
+    @Test
+    void limitsCommitFewRecordsOfARunAtOnce() {
+        run.onProcessed(1, true);
+
+        assertThat(run.next(0, new Work(true, false, false, true, Pressure.BEGIN_COMMIT), true))
+                .isEqualTo(Step.BEGIN_COMMIT);
     }
 }

@@ -5,6 +5,7 @@ import io.splashdam.state.cache.CacheSize;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.commit.CommitSchedule;
+import io.splashdam.streams.engine.commit.MinimumCommit;
 import io.splashdam.streams.engine.input.SimulatedInput;
 import io.splashdam.streams.engine.input.TimeSlice;
 import io.splashdam.streams.engine.input.WorkLimit;
@@ -122,9 +123,9 @@ public final class SimulatedThread {
         SimulatedInput.ignoreRealTime(registry.timeSlice(), registry.dispatcher(), ports.clock(), ports.whileBlocked());
         long intervalMs = application.commitIntervalMs();
         CommitSchedule schedule = new CommitSchedule(
-                new CommitSchedule.Intervals(intervalMs / 4, intervalMs, 4 * intervalMs),
+                new CommitSchedule.Intervals(intervalMs / 4, intervalMs, 4 * intervalMs, MinimumCommit.NONE),
                 ports.clock().millis());
-        this.pollLoop = new PollLoop(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE, () -> true);
+        this.pollLoop = new PollLoop(new Tasks(), schedule, ports.clock(), ThreadMetrics.NONE, () -> true, () -> false);
         engine.punctuate(ports.clock().millis());
     }
 

@@ -53,9 +53,7 @@ class FirstPipelineIT {
         String printed = first.out() + first.err() + String.join("\n", program.rows()) + "\n";
         for (Path page : List.of(README, FirstPipeline.PAGE)) {
             String shown = FirstPipeline.blocks(page, "console").get(0).replaceAll("(?m)^\\$ .*\n", "");
-            // A commit between the two orders of one row writes that row twice, so that nothing is merged.
-            assertThat(printed)
-                    .isIn(shown, shown.replace("3 written", "4 written").replaceFirst("STEP .*\n.*\n", ""));
+            assertThat(printed).isEqualTo(shown);
         }
 
         program.appendOrder("s3,2026-03-03T08:00:00Z,40");
