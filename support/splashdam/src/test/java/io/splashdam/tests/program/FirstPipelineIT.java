@@ -62,6 +62,30 @@ class FirstPipelineIT {
     }
 
     @Test
+    void slowSourceAndSlowFunctionWriteEachSumOnce() throws Exception {
+        // Each poll and each order takes longer than the commit interval.
+        program.compile(source -> source.replace("order.cents()", "slowly(order.cents())")
+                .replaceFirst("\\.source\\(\"orders\".*", ".source(\"orders\", context -> Revenue::pollOrder)")
+                .replace("static void daily", """
+                static long orders;
+                static long slowly(long value) {
+                    java.util.concurrent.locks.LockSupport.parkNanos(120_000_000);
+                    return value;
+                }
+                static boolean pollOrder(io.splashdam.pipeline.connector.SourceOutput output, long maxBytes) {
+                    byte[] order = "{\\"placed\\":\\"2026-03-02T09:15:00Z\\",\\"cents\\":5}".getBytes();
+                    output.offer("", io.splashdam.pipeline.connector.SourceRecord.of("s1".getBytes(), order), () -> "");
+                    return slowly(++orders) < 4;
+                }
+                static void daily"""));
+
+        Run run = program.run();
+
+        assertThat(run.out()).as(run.err()).contains("7 read, 1 written");
+        assertThat(program.rows()).containsExactly("2026-03-02|Oslo|20");
+    }
+
+    @Test
     void badValueIsOneLineWhoseRemedyWorks() throws Exception {
         program.compile(
                 source -> source.replace(".main(", ".set(\"deserialization.exception.handler\", \"fail\").main("));
