@@ -8,7 +8,6 @@ import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.state.remedy.Remedy;
-import io.splashdam.streams.engine.commit.MinimumCommit;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -247,17 +246,16 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             return true;
         }
         long ageMs = clock.millis() - firstPendingMs;
-        return ageMs >= settings.commitIntervalMs() && minimumCommit().isReached(pendingRecords, ageMs);
+        return ageMs >= settings.commitIntervalMs()
+                && (!hasMinimumCommit() || logClient.isMinimumCommitReached(pendingRecords, ageMs));
     }
 
     /** Applications commit when they have no more input, so a small run has to give them its records in one transaction. */
-    private MinimumCommit minimumCommit() {
+    private boolean hasMinimumCommit() {
         boolean isBounded = settings.isOnce() && !supervisor().isService();
         boolean hasDefaultInterval =
                 settings.commitIntervalMs() == ConnectSettings.defaults().commitIntervalMs();
-        return isBounded && hasDefaultInterval
-                ? MinimumCommit.within(logClient.transactionTimeoutMs())
-                : MinimumCommit.NONE;
+        return isBounded && hasDefaultInterval;
     }
 
     private long maxCommitBytes() {

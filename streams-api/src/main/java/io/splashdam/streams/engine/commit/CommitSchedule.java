@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.commit;
 
+import io.splashdam.streams.engine.log.MinimumCommit;
+
 /**
  * Decides when to commit. While there is input to process, a commit begins one interval after the end of the last one,
  * so that slow commits cover more records, or when a limit has been reached. When all input has been processed and no commit is pending, it begins earlier, because neither the

@@ -210,6 +210,11 @@ public interface LogClient extends LogConnection {
         return TRANSACTION_TIMEOUT_MS;
     }
 
+    /** Returns true if uncommitted work of this size and age has reached the {@link MinimumCommit} of a bounded run. */
+    default boolean isMinimumCommitReached(long records, long ageMs) {
+        return MinimumCommit.within(transactionTimeoutMs()).isReached(records, ageMs);
+    }
+
     /** Opens a partition of a changelog for reading. */
     ChangelogReader changelog(String topic, int partition);
 

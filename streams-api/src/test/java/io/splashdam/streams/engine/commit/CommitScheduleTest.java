@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.commit.CommitSchedule.Intervals;
 import io.splashdam.streams.engine.commit.CommitSchedule.Pressure;
 import io.splashdam.streams.engine.commit.CommitSchedule.Step;
 import io.splashdam.streams.engine.commit.CommitSchedule.Work;
+import io.splashdam.streams.engine.log.MinimumCommit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

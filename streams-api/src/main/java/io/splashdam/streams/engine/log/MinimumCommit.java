@@ -1,4 +1,4 @@
-package io.splashdam.streams.engine.commit;
+package io.splashdam.streams.engine.log;
 
 /**
  * Defines the least work that a commit of a bounded run covers while more input is ready (ADR 246). A commit forwards the updates that
