@@ -16,8 +16,6 @@ import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.order.ReplayTimes;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.time.ApplicationClock;
-import io.splashdam.streams.engine.time.ApplicationClock.Input;
-import io.splashdam.streams.engine.order.ReplayTimes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

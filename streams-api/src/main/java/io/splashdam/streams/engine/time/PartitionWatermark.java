@@ -5,7 +5,7 @@ import io.splashdam.streams.kstream.Watermarks;
 import java.util.function.BooleanSupplier;
 
 /** The watermark of a source partition: its latest timestamp less the bound. Pure. Owned by the stream thread. */
-public final class PartitionWatermark implements WatermarkInput {
+final class PartitionWatermark implements WatermarkInput {
     private final Watermarks config;
     private long latestMs = NONE;
 
@@ -30,7 +30,7 @@ public final class PartitionWatermark implements WatermarkInput {
     private boolean isOwnTopic;
     private boolean isLimited;
 
-    public PartitionWatermark(Watermarks config, long nowMs) {
+    PartitionWatermark(Watermarks config, long nowMs) {
         this.config = config;
         this.lastReadMs = nowMs;
         this.startMs = nowMs;
@@ -44,25 +44,25 @@ public final class PartitionWatermark implements WatermarkInput {
     }
 
     /** Continues from the latest timestamp of an earlier run, and from its {@link #arrivedMs}, which may be {@link #NONE}. */
-    public void resume(long timestampMs, long committedArrivalMs) {
+    void resume(long timestampMs, long committedArrivalMs) {
         latestMs = Math.max(latestMs, timestampMs);
         stoppedMs = committedArrivalMs == NONE ? startMs : Math.min(startMs, committedArrivalMs);
         arrivedMs = stoppedMs;
     }
 
     /** Called before {@link #onRead}. Only a record that was written during a stop has arrived before it is read. */
-    public void onArrival(long logTimestampMs, long nowMs) {
+    void onArrival(long logTimestampMs, long nowMs) {
         boolean isOfStop = stoppedMs <= logTimestampMs && logTimestampMs < startMs;
         arrivedMs = Math.max(arrivedMs, isOfStop ? logTimestampMs : nowMs);
     }
 
     /** Returns what a commit has to keep, so that the time of a stop counts. It is {@link #NONE} if time does not follow the wall clock. */
-    public long arrivedMs() {
+    long arrivedMs() {
         return config.isByWallClock() && latestMs != NONE ? arrivedMs : NONE;
     }
 
     /** Called when a record has been read. */
-    public void onRead(long timestampMs, long nowMs) {
+    void onRead(long timestampMs, long nowMs) {
         latestMs = Math.max(latestMs, timestampMs);
         lastReadMs = nowMs;
         passedMs = 0;
@@ -75,7 +75,7 @@ public final class PartitionWatermark implements WatermarkInput {
      * @param isAtEnd is asked before the partition becomes idle. One with unread records is slow, not idle
      * @param isLive true if the input has all records that have arrived during a stop, so that the time of that stop counts
      */
-    public void onWallClock(long nowMs, BooleanSupplier isAtEnd, boolean isLive) {
+    void onWallClock(long nowMs, BooleanSupplier isAtEnd, boolean isLive) {
         if (isLimited) {
             isLimited = false;
             onRead(NONE, nowMs);

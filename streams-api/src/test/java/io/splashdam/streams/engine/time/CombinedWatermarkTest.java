@@ -1,9 +1,10 @@
-package io.splashdam.streams.engine.watermark;
+package io.splashdam.streams.engine.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.streams.engine.time.PartitionWatermark;
+import io.splashdam.streams.engine.watermark.CombinedWatermark;
+import io.splashdam.streams.engine.watermark.WatermarkInput;
 import io.splashdam.streams.kstream.Watermarks;
 import java.time.Duration;
 import java.util.ArrayList;
