@@ -93,7 +93,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Processes all new input, and returns a summary. The last windows stay open, so that the next run continues them. The
+     * Processes all new input, and returns a summary. Windows whose end the input has not reached stay open for the next run. The
      * stores can be queried until {@link #close}. Only a pipeline without sources may have been {@linkplain #serve served} before.
      *
      * @throws PipelineException if a check or a part fails, which closes the pipeline, or if this or an earlier

@@ -228,7 +228,7 @@ public final class PipelineBuilder {
 
     /**
      * Makes this pipeline a program with a command line. Without arguments, it opens a broker in the directory {@code ID-data},
-     * processes all new input, and prints a summary. The last windows stay open for the next run.
+     * processes all new input, and prints a summary. Windows whose end the input has not reached stay open for the next run.
      *
      * <p>The other commands are {@code serve}, {@code plan}, {@code recalculate}, {@code accept}, {@code print}, {@code savepoint}, {@code rollback} and {@code rescale}.
      * {@code --bootstrap} selects a cluster, and {@code --help} lists all options. Options take precedence over {@link #set}.

@@ -4,7 +4,7 @@ package io.splashdam.pipeline;
 public final class RunOptions {
     boolean closesWindows;
 
-    /** Creates options with which the last windows stay open for the next run. */
+    /** Creates options with which the next run continues the windows whose end the input has not reached. */
     public RunOptions() {}
 
     /**

@@ -24,17 +24,20 @@ final class DelaysDemo {
     private static final int MINUTES_PER_MARK = 150;
     private static final String STAGES = """
             Which airlines had the longest delays in New York on 9 and 10 March 2013?
-            A broker and this pipeline run in one process:
+            This pipeline runs in one process, and stores its records in topics (lists on disk):
 
-              flights.csv  real flights, some of them twice
+              flights.csv  real flights, some of them listed twice
                   |
-                clean      removes duplicates, keeps late flights, joins airlines.csv
+                clean      removes duplicates, keeps delayed flights, adds the names from airlines.csv
                   v
                 delays     a topic
                   |
-                rank       sums by local day, keeps the top 3 of each airport
+                rank       sums the delays of each airline and day, keeps the top 3 of each airport
                   v
-               ranking     a topic, and files
+               ranking     a topic, which is also written to files
+
+            Each source reads a file, each app calculates, and the sink writes the result.
+            The table shows how many records went in and out of a step, and why the numbers differ.
 
             """;
 
@@ -56,7 +59,9 @@ final class DelaysDemo {
         if (exitCode == ExitCode.OK.number()) {
             out.println();
             ranking(read(directory.resolve("ranking"))).print(out);
-            out.printf("%nThe program is Delays.java in the samples. Try next: splashdam demo --console%n");
+            out.printf(
+                    "%nEWR is Newark, JFK is Kennedy, and LGA is LaGuardia. The minutes are the sum of all delayed flights.%n");
+            out.printf("The program is Delays.java in the samples. Try next: splashdam demo --console%n");
         }
         return exitCode;
     }

@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /** Lists why records that have reached a step are not among its output, or not in the usual form (ADR 193). */
 public enum StepReason {
-    FILTERED("filtered"),
-    DUPLICATE("duplicate"),
+    FILTERED("filtered out"),
+    DUPLICATE("already seen"),
     NO_BRANCH("without a matching branch"),
     NO_RESULT("without a result"),
     NULL_KEY("without a key"),

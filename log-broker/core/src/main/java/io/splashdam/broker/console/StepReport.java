@@ -78,7 +78,7 @@ public record StepReport(
         List<String> parts = new ArrayList<>();
         reasons.forEach((reason, count) -> parts.add(count + " " + StepReason.textOf(reason)));
         if (added > 0) {
-            parts.add(added + " added");
+            parts.add(added + " added by this step");
         }
         notes.forEach((note, count) -> parts.add(count + " " + StepReason.textOf(note)));
         return String.join(", ", parts);
