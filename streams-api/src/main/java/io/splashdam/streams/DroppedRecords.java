@@ -8,19 +8,19 @@ import java.util.Locale;
  * @param operator the name of the node, as in the description of the topology
  * @param label how messages name the operator: with the call that has added it
  * @param firstExample the position and the timestamp of the first such record, without its key and value
+ * @param remedy says what to do, as far as the first such record shows it
  */
-public record DroppedRecords(String operator, String label, Cause cause, long count, String firstExample) {
+public record DroppedRecords(
+        String operator, String label, Cause cause, long count, String firstExample, String remedy) {
     /** The reasons for which a record does not reach the results. */
     public enum Cause {
         /** All windows of the record were closed, or it was older than the history or the retention of a store. */
-        LATE(
-                "arrived too late",
-                "Use a longer grace period or late.records.wait.ms, or save such records with withLateRecords"),
+        LATE("arrived too late", "Use a longer grace period, or keep such records with withLateRecords"),
 
         /** The record was in time for its own partition, but a partition that is ahead had closed its windows. */
         LATE_PARTITION_BEHIND(
                 "arrived too late because another partition is ahead",
-                "Watermarks wait for all partitions: read the topic with"
+                "To wait for all partitions, use"
                         + " Consumed.withWatermarks(Watermarks.outOfOrderness(Duration.ZERO))"),
 
         /** Some of the record's overlapping windows were closed. The others contain it. In a join, some of its partners may have been deleted. */
@@ -33,17 +33,13 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
          */
         LATE_FOR_TABLE(
                 "were out of order for a join with a table",
-                "For the row of each event's time, give the table a versioned store:"
-                        + " Materialized.as(Stores.persistentVersionedKeyValueStore(name, history))."
-                        + " Joined.withGracePeriod then lets events wait for delayed rows"),
+                "Give the table a versioned store, with Stores.persistentVersionedKeyValueStore"),
 
         /**
          * The record was not dropped, but a result that it could have changed had been released. Its partner in a join had been forwarded
          * as unmatched, a session that it extends had closed, or {@code deduplicate} had forgotten the records of its time.
          */
-        LATE_FOR_RESULT(
-                "arrived after a result that they could have changed",
-                "Use a longer grace period or late.records.wait.ms, or a longer period for deduplicate"),
+        LATE_FOR_RESULT("arrived after a result that they could have changed", "Use a longer grace period"),
 
         /** The record was late, and {@code withLateRecords} has received it. Only {@link KafkaStreams#savedRecords} has this cause. */
         SAVED_LATE("arrived too late", "They have given no results"),
@@ -51,8 +47,7 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
         /** A stream was joined with a table that got its first row only afterwards. */
         BEFORE_TABLE(
                 "came before the first row of their table",
-                "A task takes the oldest record first. If the table is valid for all times, read it with"
-                        + " Consumed.withTimestampExtractor((record, previous) -> 0L), and fill its topic first"),
+                "If the table is valid for all times, read it with Consumed.withTimestampExtractor((record, previous) -> 0L), and fill its topic first"),
 
         /** The operator requires a key. */
         NULL_KEY("had no key", "Give them one with selectKey, or remove them with filter"),
@@ -87,6 +82,11 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
             this.remedy = remedy;
         }
 
+        /** Returns the usual remedy, as a sentence without a final period. */
+        public String remedy() {
+            return remedy;
+        }
+
         /** Returns the name in lower case, as in metrics. */
         public String id() {
             return name().toLowerCase(Locale.ROOT);
@@ -104,7 +104,7 @@ public record DroppedRecords(String operator, String label, Cause cause, long co
                 cause.reason,
                 count,
                 firstExample,
-                cause.remedy);
+                remedy);
     }
 
     private String verb() {

@@ -37,7 +37,7 @@ class CallSitesTest {
         int line = new Throwable().getStackTrace()[0].getLineNumber() - 1;
 
         assertThat(topology.unwrap(ProcessorTopology.class).nodeLabel("first"))
-                .isEqualTo("addSource (CallSitesTest.java:" + line + ", first)");
+                .isEqualTo("addSource in (CallSitesTest.java:" + line + ")");
     }
 
     @Test
@@ -60,7 +60,7 @@ class CallSitesTest {
                 .singleElement()
                 .satisfies(store -> assertThat(
                                 topology.unwrap(ProcessorTopology.class).storeLabel(store))
-                        .contains(" of table (CallSitesTest.java:"));
+                        .startsWith("of table (CallSitesTest.java:"));
     }
 
     @Test

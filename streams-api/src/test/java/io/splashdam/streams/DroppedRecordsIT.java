@@ -48,7 +48,7 @@ class DroppedRecordsIT {
                 .extracting(DroppedRecords::operator, DroppedRecords::cause, DroppedRecords::count)
                 .containsExactly(tuple("count", Cause.LATE_PARTITION_BEHIND, 2L), tuple("count", Cause.LATE, 1L));
         assertThat(dropped.get(0).toString())
-                .startsWith("Operator count (DroppedRecordsIT.java:")
+                .startsWith("Operator count count (DroppedRecordsIT.java:")
                 .contains(
                         "topic in, partition 1, offset 0, timestamp 1970-01-01T00:00:01.500Z",
                         "window 1970-01-01T00:00:01Z to 1970-01-01T00:00:02Z, stream time 1970-01-01T00:01:00Z",

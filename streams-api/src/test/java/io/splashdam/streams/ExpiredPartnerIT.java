@@ -236,7 +236,7 @@ class ExpiredPartnerIT {
             assertThat(app.droppedRecords()).singleElement().satisfies(dropped -> {
                 assertThat(dropped.cause()).isEqualTo(DroppedRecords.Cause.LATE);
                 assertThat(dropped.count()).isOne();
-                assertThat(dropped.firstExample()).contains("withRetention");
+                assertThat(dropped.remedy()).contains("withRetention");
             });
         }
     }

@@ -130,7 +130,7 @@ class LaggingProducersIT {
                 .singleElement()
                 .extracting(DroppedRecords::firstExample)
                 .asString()
-                .contains("advanced by the record at topic events, partition " + ofJava("k0") + ", offset 1,");
+                .endsWith("advanced by the record at topic events, partition " + ofJava("k0") + ", offset 1");
     }
 
     @Test

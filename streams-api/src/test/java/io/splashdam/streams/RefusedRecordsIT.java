@@ -206,7 +206,7 @@ class RefusedRecordsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"deserialization, SOURCE, x", "processing, MAPVALUES, zero", "production, SINK, 2000"})
+    @CsvSource({"deserialization, stream in, x", "processing, mapValues, zero", "production, to small, 2000"})
     void aHandlerThatReturnsNullStopsTheApplication(String kind, String operator, String value) throws Exception {
         rig.client.createTopic("small", 1, Map.of("max.message.bytes", "1000"));
         rig.lines.writeByKey("in", value, value);
@@ -220,8 +220,8 @@ class RefusedRecordsIT {
                 Silent.class);
 
         assertThat(Rig.failureOf(app))
-                .hasMessageStartingWith("Topic in, partition 0, offset 0, operator ")
-                .hasMessageContaining(", KSTREAM-" + operator)
+                .hasMessageStartingWith(
+                        "Topic in, partition 0, offset 0, operator " + operator + " (RefusedRecordsIT.java:")
                 .hasMessageContaining("its exception handler returned null");
     }
 }

@@ -71,8 +71,8 @@ class StartChecksIT {
             topic(splashdam, "out", 1);
             assertThatThrownBy(() -> app(splashdam, "a").start())
                     .isInstanceOf(StartFailure.class)
-                    .hasMessageContaining(
-                            "KSTREAM-JOIN-0000000004) joins topic left with 2 partitions" + " and topic right with 3")
+                    .hasMessageFindingMatch(
+                            "Operator join \\(StartChecksIT.java:\\d+\\) joins topic left with 2 partitions and topic right with 3")
                     .hasMessageContaining("repartition()");
         }
     }
@@ -94,7 +94,7 @@ class StartChecksIT {
     void soDoTables() {
         builder.table("left", Consumed.with(STRING, STRING))
                 .leftJoin(builder.table("right", OF_PRODUCERS), (l, r) -> l + r);
-        refused("KTABLE-MERGE");
+        refused("Operator leftJoin (StartChecksIT.java:");
     }
 
     @Test
@@ -105,7 +105,7 @@ class StartChecksIT {
                 .<String>cogroup((k, v, a) -> a + v)
                 .cogroup(builder.stream("right", OF_PRODUCERS).groupByKey(), (k, v, a) -> a + v)
                 .aggregate(() -> "", materialized);
-        refused("COGROUPKSTREAM-MERGE");
+        refused("Operator aggregate (StartChecksIT.java:");
     }
 
     private void refused(String text) {
@@ -169,8 +169,7 @@ class StartChecksIT {
             assertThatThrownBy(
                             () -> driver.createInputTopic("in", STRING, STRING).pipeInput("k", "v"))
                     .isInstanceOf(ProcessingFailure.class)
-                    .hasMessageContaining("operator reduce (StartChecksIT.java:")
-                    .hasMessageContaining(", KSTREAM-REDUCE")
+                    .hasMessageContaining("operator reduce last (StartChecksIT.java:")
                     .hasMessageContaining("java.lang.String cannot be written by LongSerde")
                     .hasMessageContaining("Materialized");
         }
@@ -250,7 +249,7 @@ class StartChecksIT {
             assertThatThrownBy(() -> new KafkaStreams(topology, config, Embedded.on(splashdam)).start())
                     .isInstanceOf(StartFailure.class)
                     .hasMessageContaining("cycle")
-                    .hasMessageContaining("b to two")
+                    .hasMessageFindingMatch("\\(StartChecksIT.java:\\d+\\) to two")
                     .hasMessageContaining("write to it with to(), and read it with stream()");
         }
     }

@@ -169,8 +169,7 @@ class WordCountAppIT {
             KafkaStreams app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam));
             assertThatThrownBy(app::start)
                     .isInstanceOf(TopologyException.class)
-                    .hasMessageContaining("operator stream (WordCountAppIT.java:")
-                    .hasMessageContaining("KSTREAM-SOURCE-0000000000) has no key serde");
+                    .hasMessageFindingMatch("operator stream lines \\(WordCountAppIT.java:\\d+\\) has no key serde");
             assertThat(app.state()).isEqualTo(State.CREATED);
         }
     }
@@ -206,7 +205,7 @@ class WordCountAppIT {
                         .isInstanceOf(ProcessingFailure.class)
                         .hasMessageContaining(
                                 "Topic lines, partition 1, offset 2, operator mapValues (WordCountAppIT.java:")
-                        .hasMessageContaining("KSTREAM-MAPVALUES-0000000001)");
+                        .hasMessageNotContaining("KSTREAM-");
                 assertThat(splashdam.client().endOffset("counted", 0)
                                 + splashdam.client().endOffset("counted", 1))
                         .isZero();

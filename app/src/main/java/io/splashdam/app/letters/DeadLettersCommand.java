@@ -86,7 +86,9 @@ public final class DeadLettersCommand implements Callable<Integer> {
         }
 
         Row row() {
-            String step = cause("step").replaceFirst("-store$", "");
+            String step = cause("step")
+                    .replaceFirst("-store$", "")
+                    .replaceFirst("-KSTREAM-[A-Z-]+-\\d{10}$", " (without a name)");
             String exception = cause("exception").substring(cause("exception").lastIndexOf('.') + 1);
             return new Row(
                     topic.path("topic").asText(),

@@ -98,7 +98,11 @@ public final class ResetCommand implements Callable<Integer> {
         } catch (PipelineException e) {
             throw FailureReport.of(e);
         }
-        terminal.err().println(isExecuted ? "the reset is complete" : "nothing was changed; add --execute to reset");
+        terminal.err()
+                .println(
+                        isExecuted
+                                ? "the reset is complete"
+                                : "nothing was changed; add --execute to reset, which deletes all state and reads only the input that retention has kept");
         return ExitCode.OK.number();
     }
 }

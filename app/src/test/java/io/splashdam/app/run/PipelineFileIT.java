@@ -106,10 +106,8 @@ class PipelineFileIT {
         assertThat(run.err())
                 .contains(
                         "49 of 50",
-                        "within 30 days",
-                        "grace period of 90 days",
-                        "in any order",
-                        "splashdam recalculate");
+                        "A grace period of 90 days would have kept 99.9 % of them",
+                        "To calculate the results again, use `splashdam recalculate FILE`");
 
         CommandRun again = CommandRun.of("recalculate", file, "--embedded", data, "--close-windows");
         assertThat(again.exitCode()).as(again.err()).isZero();

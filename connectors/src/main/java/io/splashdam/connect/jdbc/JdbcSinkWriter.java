@@ -113,9 +113,9 @@ final class JdbcSinkWriter implements RowSink {
     private void reportOtherTable(String earlier) throws IOException, SQLException {
         if (!rows.table().isIdempotent() && catalog().hasRows()) {
             throw new IOException("the offsets of " + id + " belong to table " + earlier + ", and table " + sink.table()
-                    + " has rows that could be inserted twice; use " + Remedy.RECALCULATE + ", or empty the table."
-                    + " If it has the rows of " + earlier + ", keep the offsets with "
-                    + claims.statementToKeepOffsets());
+                    + " has rows that could be inserted twice. If these are the rows of " + earlier
+                    + ", keep the offsets with "
+                    + claims.statementToKeepOffsets() + "; otherwise use " + Remedy.RECALCULATE);
         }
         log.warn(
                 "{} has written table {} so far; it writes its topics from their beginning to table {}",

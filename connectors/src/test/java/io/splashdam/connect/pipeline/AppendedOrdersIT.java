@@ -46,7 +46,7 @@ class AppendedOrdersIT {
 
         Files.writeString(orders, "Oslo,2027-01-04T11:00:00Z\n", APPEND);
 
-        assertThatThrownBy(() -> run(orders)).hasMessageContaining("already closed at the start");
+        assertThatThrownBy(() -> run(orders)).hasMessageContaining("An earlier run has closed their windows");
     }
 
     private Object run(Path orders) throws Exception {

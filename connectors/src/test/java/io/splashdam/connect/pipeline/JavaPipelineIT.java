@@ -241,9 +241,11 @@ class JavaPipelineIT {
 
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             assertThatThrownBy(() -> pipeline.run(new RunOptions().closeWindows()))
-                    .hasMessageContaining("). Their windows were already closed at the start. To count them, use")
-                    .hasMessageContaining("If a run to the end has closed");
-            assertThat(pipeline.app("hours").droppedRecords().toString()).contains("without RunOptions.closeWindows()");
+                    .hasMessageContaining(
+                            "). An earlier run has closed their windows. Unless it used RunOptions.closeWindows(),")
+                    .hasMessageContaining("To calculate the results again, use `pipeline.recalculate()`");
+            assertThat(pipeline.app("hours").droppedRecords().toString())
+                    .contains("If that run used RunOptions.closeWindows(), omit it");
         }
     }
 

@@ -32,12 +32,13 @@ class LateMessagesIT extends SavedStateFixture {
 
         try (LogCapture log = new LogCapture()) {
             assertThatThrownBy(() -> runKeepingWindows(counts))
-                    .satisfies(failure ->
-                            assertThat(failure.getMessage()).hasLineCount(3).containsOnlyOnce("To count them"));
+                    .satisfies(failure -> assertThat(failure.getMessage())
+                            .hasLineCount(3)
+                            .containsOnlyOnce("An earlier run has closed their windows"));
 
             assertThat(log.text().lines().filter(line -> line.contains("WARN")))
                     .hasSize(2)
-                    .allMatch(line -> line.contains("already closed at the start"));
+                    .allMatch(line -> line.contains("closed by an earlier run. To count them, use"));
         }
     }
 

@@ -19,6 +19,10 @@ public record Remedy(String tool, String program, String java) {
                     "recalculate", " --all", "`pipeline.recalculate(new RecalculateOptions().all())`")
             .orReset();
 
+    /** Names the commands that finish an interrupted reset. Either of them may have begun it. */
+    public static final Remedy FINISH_RESET = new Remedy(
+            RECALCULATE.tool + " (without FILE: `splashdam reset`)", RECALCULATE.program, RECALCULATE_OR_RESET.java);
+
     /** Names the command that keeps such results. */
     public static final Remedy ACCEPT = command("accept", "", "`pipeline.accept()`");
 
@@ -36,6 +40,9 @@ public record Remedy(String tool, String program, String java) {
     /** Says how a run ends with open windows. */
     public static final Remedy KEEP_WINDOWS =
             flagOrJava("without --close-windows", "without RunOptions.closeWindows()");
+
+    /** Names the option with which a run closes the last windows. */
+    public static final Remedy CLOSING_OPTION = flagOrJava("--close-windows", "RunOptions.closeWindows()");
 
     /** Asks for a run that closes the last windows. */
     public static final Remedy CLOSE_WINDOWS =
@@ -95,20 +102,19 @@ public record Remedy(String tool, String program, String java) {
 
     public static Remedy rollback(String directory) {
         return executed("rollback", directory, "rollback(Path.of(" + literal(directory) + "))")
-                .inJavaAlso("`splashdam rollback --application-id ID " + directory + " --execute`");
+                .inJavaAlso("`splashdam rollback`");
     }
 
     /** @param tasks a number or a placeholder */
     public static Remedy rescale(Object tasks) {
         return executed("rescale", "--tasks " + tasks, "rescale(" + tasks + ")")
-                .inJavaAlso("build one of this application, with the key app.NAME.application.id");
+                .inJavaAlso("build one of this application");
     }
 
     /** Names the move of a pipeline to a cluster, whose address may be unknown. */
     public static Remedy move() {
-        Remedy remedy = command("move", " --to HOST:PORT --execute", "`pipeline.moveTo(cluster)`");
-        String log = " (with the --embedded or --bootstrap of the old log, if any)";
-        return new Remedy(remedy.tool + log, remedy.program + log, remedy.java + " on the old log");
+        return command("move", " --to HOST:PORT --execute", "`pipeline.moveTo(cluster)`")
+                .onOldLog();
     }
 
     /** Names the way to run a pipeline on a cluster. */
@@ -175,20 +181,21 @@ public record Remedy(String tool, String program, String java) {
     }
 
     private static Remedy executed(String verb, String arguments, String call) {
-        Remedy remedy = command(verb, " " + arguments + " --execute", "`pipeline." + call + "`");
-        String log = " (with the same --bootstrap or --embedded, if any)";
-        return new Remedy(remedy.tool + log, remedy.program + log, remedy.java);
+        return command(verb, " " + arguments + " --execute", "`pipeline." + call + "`");
     }
 
     private static Remedy option(String flag, String method, String value) {
         return flagOrJava(flag + " " + value, method + "(" + literal(value) + ")");
     }
 
-    /** A reset has no obstacles that would name its losses, so the message does. */
+    private Remedy onOldLog() {
+        String log = " on the old log";
+        return new Remedy(tool + log, program + log, java + log);
+    }
+
+    /** Without {@code --execute}, a reset only shows its steps and what they lose. */
     private Remedy orReset() {
-        String reset = "`splashdam reset --application-id ID --execute`, which deletes all state, and reads only the"
-                + " input that retention has kept";
-        return new Remedy(tool + " (without FILE: " + reset + ")", program, java).inJavaAlso(reset);
+        return inJavaAlso("`splashdam reset`");
     }
 
     private Remedy inJavaAlso(String alternative) {

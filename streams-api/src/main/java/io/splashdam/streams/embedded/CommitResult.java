@@ -22,10 +22,9 @@ final class CommitResult {
         } catch (CompletionException e) {
             if (e.getCause() instanceof LocalException refused && refused.error() == ErrorCode.UNKNOWN_MEMBER_ID) {
                 throw LogAccessFailure.otherInstance(
-                        "Another instance of " + group + " runs elsewhere, as a member of the group " + group
-                                + ". This one cannot run in the broker's process at the same time. Stop the others,"
-                                + " or connect this one to the listener as well (bootstrap.servers), or change its"
-                                + " application.id",
+                        "Another instance of " + group
+                                + " runs elsewhere, so this one cannot run in the broker's process."
+                                + " Stop the other instance, or connect this one with bootstrap.servers too",
                         refused);
             }
             throw e.getCause() instanceof RuntimeException cause ? cause : e;

@@ -377,8 +377,9 @@ class BacklogIT {
 
         try (var log = new LogCapture();
                 KafkaStreams app = start(Place.EMBEDDED)) {
-            await().untilAsserted(() ->
-                    assertThat(log.text()).contains(", per-second) has dropped records that arrived too late"));
+            await().untilAsserted(() -> assertThat(log.text())
+                    .containsPattern(
+                            "count per-second \\(BacklogIT.java:\\d+\\) has dropped records that arrived too late"));
             assertThat(app.failure()).isNull();
         }
     }

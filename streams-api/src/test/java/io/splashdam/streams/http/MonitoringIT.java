@@ -261,9 +261,12 @@ class MonitoringIT {
         }
 
         assertThat(logged).hasSize(2);
+        // The step of a source is named after its topic.
+        String step =
+                "operator \\w+ " + (operator.equals("source") ? "in" : operator) + " \\(MonitoringIT.java:\\d+\\)";
         for (String text : List.of(logged.get(0), get("/health", 200), get("/applications/app", 200))) {
             assertThat(text)
-                    .containsPattern("operator \\w+ \\(MonitoringIT.java:\\d+, " + operator + "\\) has not returned")
+                    .containsPattern(step + " has not returned")
                     .contains(record, "at io.splashdam.streams.http.MonitoringIT.block(MonitoringIT.java:");
         }
         assertThat(ofOperator("stuck_seconds", operator)).isGreaterThanOrEqualTo(3000);
@@ -284,7 +287,7 @@ class MonitoringIT {
         released.complete(null);
         assertThat(app.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
         stuck.check(System.nanoTime());
-        assertThat(logged).hasSize(3).last().asString().contains(operator + ") has returned after");
+        assertThat(logged).hasSize(3).last().asString().containsPattern(step + " has returned after");
         assertThat(get("/health", 200)).doesNotContain("reason");
         assertThat(lag("records") + lag("seconds")).isZero();
     }

@@ -45,7 +45,7 @@ export function Confirmation({ request, onProgress, onClose }) {
   <//>`
 }
 
-const stepName = step => step.replace(/-store$/, '')
+const stepName = step => step.replace(/-store$/, '').replace(/-KSTREAM-[A-Z-]+-\d{10}$/, ' (without a name)')
 
 function StepConsequences({ step }) {
   return html`

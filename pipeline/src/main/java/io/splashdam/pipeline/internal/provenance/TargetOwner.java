@@ -117,10 +117,9 @@ public record TargetOwner(PipelineRecords records) {
         String names = sinks.keySet().stream().map(name -> "sink." + name).collect(Collectors.joining(","));
         return new PipelineException(
                 PipelineException.Reason.CONFLICT,
-                "pipeline " + records.pipelineId() + " has written " + targets + " from another log."
-                        + " This may be a copy of the program, or it has got a new data directory or another cluster.\n"
-                        + "To keep those results, use the log that wrote them, or give this copy a target of its own.\n"
-                        + "To replace them with the results of this log, which may lack older input, use "
-                        + Remedy.takeOver(names) + ". The other log is refused from then on");
+                "pipeline " + records.pipelineId() + " has written " + targets
+                        + " from another log (data directory or cluster).\n"
+                        + "To keep those results, start with the log that wrote them. To replace them with those of this log, which may lack older input, use "
+                        + Remedy.takeOver(names));
     }
 }

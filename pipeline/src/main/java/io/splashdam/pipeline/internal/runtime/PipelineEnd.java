@@ -179,7 +179,8 @@ final class PipelineEnd implements AutoCloseable {
         }
         if (System.nanoTime() - sharedSinceNs > OTHERS_TIMEOUT.toNanos()) {
             throw LogAccessFailure.otherInstance(
-                    "Another instance of " + parts.id() + " keeps running, so the last windows stay open. Stop it and"
+                    "Another instance of " + parts.id()
+                            + " keeps running, so this one cannot close the open windows. Stop it and"
                             + " run this one again, or end " + Remedy.KEEP_WINDOWS,
                     null);
         }

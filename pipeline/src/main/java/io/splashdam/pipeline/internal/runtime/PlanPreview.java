@@ -76,7 +76,7 @@ final class PlanPreview {
 
     /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
     static void throwConflicts(PartGraph parts, List<StartPreview> previews, Remedy remedy) {
-        String recalculate = "To replay the log with the new topology, use " + remedy + ".\n";
+        String recalculate = "To replay the log with the new topology, use " + remedy + ".";
         String conflicts = IntStream.range(0, previews.size())
                 .filter(index -> previews.get(index).hasConflicts())
                 .mapToObj(index -> {

@@ -169,13 +169,10 @@ final class TopicPlan {
                 .toList();
         if (!differences.isEmpty()) {
             throw new StartFailure("Existing topics differ from their declarations: " + String.join("; ", differences)
-                    + ". Declare the present values, or change the topics with `splashdam topics` and `configs`."
-                    + new Remedy(
-                            "",
-                            " These commands of the archive need a running broker, as with `serve --listen 9092` before the change.",
-                            "")
-                    + " To create the topics that the pipeline writes again with the declared partitions, use "
-                    + Remedy.RECALCULATE);
+                    + ". Declare the present values, or "
+                    + (differences.stream().anyMatch(each -> each.contains(" has partitions="))
+                            ? "create the topics that the pipeline writes again with " + Remedy.RECALCULATE
+                            : "change the topics with `splashdam configs` while the broker runs"));
         }
     }
 

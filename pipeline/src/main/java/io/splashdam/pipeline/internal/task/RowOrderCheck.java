@@ -104,10 +104,9 @@ final class RowOrderCheck {
         finding = "The row " + (row.length() > MAX_ROW_CHARS ? row.substring(0, MAX_ROW_CHARS) + "…" : row) + " of "
                 + system + " has got different values from " + position(conflict.earlier()) + " and "
                 + position(conflict.later())
-                + ". Partitions and their writing tasks have no common order, so this row and others can be stale."
-                + " Write them to one topic whose key is the key of the row, with selectKey(…).repartition() before to(…)."
-                + " If the events are not sorted by time, keep the newest one with groupBy(…).reduce(…) instead."
-                + " To correct the rows, then use " + Remedy.RECALCULATE;
+                + ", which have no common order, so rows can be stale."
+                + " Partition the topic by the key of the row, with selectKey(…).repartition() before to(…). Then use "
+                + Remedy.RECALCULATE;
         rows = null;
         log.warn("Connector {}: {}", connector, finding);
     }

@@ -33,9 +33,8 @@ public final class SinkProgress {
     /** Says that the position of the target is void. The first commit of the sink removes the entry. */
     private static final String START_OVER = "@start.over";
 
-    private static final String REMEDY = "give the sink a new name and a new table or directory, which gets the records"
-            + " that the topic still has, including those in the old target."
-            + " Keep the old target: only it has the records that were lost or have expired";
+    private static final String REMEDY =
+            "give the sink a new name and a new table or directory. Keep the old target, which alone has the lost records";
 
     private final String group;
     private final LogClient logClient;
@@ -132,8 +131,8 @@ public final class SinkProgress {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,
                     "the target of " + group + " contains " + partition + " up to offset " + position
-                            + ", but this log has never written it. The pipeline may have a new data directory or another cluster.\n"
-                            + "Use the log that wrote the target, or delete the offsets in the target to write all records of this log");
+                            + ", but another log has written it.\n"
+                            + "Use that data directory or cluster, or delete the offsets in the target to write all records of this log");
         }
     }
 

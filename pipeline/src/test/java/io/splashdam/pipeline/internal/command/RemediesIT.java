@@ -38,7 +38,8 @@ class RemediesIT extends SavedStateFixture {
         run(windows(1), "a", 1);
         execute(windows(2), "plan", 5);
         assertThatThrownBy(() -> run(windows(2), "b", 2))
-                .hasMessageContainingAll("`pipeline.recalculate()`", "splashdam reset --application-id ID");
+                .hasMessageContaining("use `pipeline.recalculate()`")
+                .hasMessageNotContaining("splashdam reset");
         try (Pipeline pipeline = windows(2).build(Embedded.on(broker))) {
             assertThat(pipeline.recalculate().parts()).containsExactly("app.a");
         }

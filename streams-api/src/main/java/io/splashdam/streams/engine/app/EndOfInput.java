@@ -225,7 +225,7 @@ public final class EndOfInput {
     private void awaitReleased(Step step) throws InterruptedException, TimeoutException {
         awaitThreads();
         for (boolean isFirst = true; onThreads(step::isBlocked); isFirst = false) {
-            String reason = "the last windows are closed when "
+            String reason = "the open windows are closed when "
                     + app.started().topology().nodeLabel(step.node()) + " has forwarded the records that it holds";
             if (isFirst) {
                 log.info("Application {}: {}", app.context().applicationId(), reason);

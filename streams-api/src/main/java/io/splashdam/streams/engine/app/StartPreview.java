@@ -102,9 +102,9 @@ public final class StartPreview {
         return !state().conflicts().isEmpty();
     }
 
-    /** Explains the conflicts. {@code keyPrefix} precedes the settings that it names, and {@code firstRemedy} its own remedies. */
-    public String explainConflicts(String keyPrefix, String firstRemedy) {
-        return state().explanation(keyPrefix, firstRemedy);
+    /** Explains the conflicts. {@code keyPrefix} precedes the settings that it names, and {@code recalculation} is its first remedy. */
+    public String explainConflicts(String keyPrefix, String recalculation) {
+        return state().explanation(keyPrefix, recalculation);
     }
 
     public ExecutionPlan plan() {

@@ -170,9 +170,8 @@ public final class ChangeCheck {
                     StartFailure.Kind.CHANGED_STATE,
                     "Application " + applicationId
                             + " has stored records that wait for mapAsync, and its topology or exchange has"
-                            + " changed. Run the previous version until these calls have ended, and close it. If a call always fails,"
-                            + " change its function there, or set processing.exception.handler. To process the input"
-                            + " again with empty state, use " + Remedy.START_AGAIN);
+                            + " changed. Run the previous version until these calls have ended, or start with empty state with "
+                            + Remedy.START_AGAIN);
         }
         if (exchange.isRefused()
                 || (!plan.conflicts().isEmpty()

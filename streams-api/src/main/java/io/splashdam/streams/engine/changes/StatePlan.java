@@ -68,21 +68,16 @@ public record StatePlan(
         if (comparison.declared().stores().stream()
                 .anyMatch(store -> !comparison.movedKeys(store).isEmpty())) {
             remedies.add(
-                    "With another partitioning, keys can reach tasks that do not have their entries. A repartitioning"
-                            + " hashes keys like Kafka's Java client, and librdkafka does not. Keep the repartitionings as they were:"
-                            + " mapValues and processValues cause none.");
+                    "With another partitioning, keys can reach tasks that do not have their entries. Keep the repartitionings as they were: mapValues and processValues cause none.");
         }
         if (comparison.losesOrder()) {
             remedies.add(
-                    "With exchange=topic, with processing.order=arrival, or if it leads back to its own tasks, a repartition topic has no"
-                            + " order by time, so windows behind it can drop much of a backlog as late. To keep the order with one active instance, set exchange=local");
+                    "A repartition topic would lose the order of time, so windows behind it could drop much of a backlog as late. To keep the order with one active instance, set exchange=local");
         }
         if (left.stream()
                 .anyMatch(change ->
                         change.outcome() == StateChange.Outcome.CHANGED && !exchange.equals(Optional.of(change)))) {
-            remedies.add(
-                    "To let a changed store start empty, give it a new name. The next start says how to confirm that."
-                            + " The results then lack the earlier records, also in open windows.");
+            remedies.add("To let a changed store start empty, without the earlier records, give it a new name.");
         }
         effects(afterwards, left).forEach(remedies::add);
         if (left.stream().anyMatch(change -> change.outcome() == StateChange.Outcome.GIVEN_UP)) {
@@ -100,7 +95,6 @@ public record StatePlan(
                 && present.stream().noneMatch(change -> change.confirmation().isEmpty())) {
             remedies.add("If the new names are intended, keep them, and set " + confirmation(present));
         }
-        remedies.add("To process the input again with empty state, use " + Remedy.RECALCULATE_OR_RESET + ".");
         return remedies;
     }
 
@@ -176,18 +170,28 @@ public record StatePlan(
      * @param prefix what the user has to write before the name of a setting
      */
     public String explanation(String prefix) {
-        return explanation(prefix, "");
+        return explanation(
+                prefix,
+                "",
+                "To start with empty state, from the input that retention has kept, use " + Remedy.RECALCULATE_OR_RESET
+                        + ".");
     }
 
-    /** Does the same with a further remedy, which comes first and ends with a line feed. */
-    public String explanation(String prefix, String firstRemedy) {
+    /** Does the same for a pipeline, whose recalculation comes first and takes the place of a reset. */
+    public String explanation(String prefix, String recalculation) {
+        return explanation(prefix, recalculation, "");
+    }
+
+    private String explanation(String prefix, String first, String last) {
+        String lines = Stream.of(List.of(first), remedies, List.of(last))
+                .flatMap(List::stream)
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n"));
         return "The topology of application " + applicationId + " does not match its state:\n"
                 + conflicts.stream()
                         .map(change -> "  " + change.label() + " " + change.problem() + "\n")
                         .collect(Collectors.joining())
-                + firstRemedy
-                + String.join("\n", remedies)
-                        .replace(" exchange=", " " + prefix + "exchange=")
+                + lines.replace(" exchange=", " " + prefix + "exchange=")
                         .replace(" state.names", " " + prefix + "state.names")
                         .replace(" " + ALLOW, " " + prefix + ALLOW);
     }

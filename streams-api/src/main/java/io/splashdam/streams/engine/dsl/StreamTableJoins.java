@@ -67,11 +67,11 @@ final class StreamTableJoins {
 
     private static long checkedGraceMs(Duration grace, DslTable<?, ?> table) {
         if (!table.origin().isVersioned()) {
-            throw new IllegalArgumentException("A join with a grace period needs a versioned table; keep "
-                    + table.node() + " in a store made by Stores.persistentVersionedKeyValueStore");
+            throw new IllegalArgumentException(
+                    "A join with a grace period needs a versioned table; keep the table in a store made by Stores.persistentVersionedKeyValueStore");
         }
         if (grace.toMillis() > table.origin().historyMs()) {
-            throw new IllegalArgumentException("Table " + table.node() + " keeps its history for "
+            throw new IllegalArgumentException("The joined table keeps its history for "
                     + table.origin().historyMs() + " ms, but the join's grace period is " + grace.toMillis()
                     + " ms; keep it at least that long");
         }

@@ -170,9 +170,7 @@ public final class InputContext implements PartitionClock.WallClock {
         String text = String.format(
                 Locale.ROOT,
                 "The record at topic %s, partition %d, offset %d has the timestamp %s, which is %d s ahead of the records"
-                        + " after it. They wait until the other partitions have reached that time, so they can be late or be"
-                        + " joined with rows of another time. If the timestamp is wrong, correct it with a timestamp extractor"
-                        + " and process the input again. If it is right and records are late, extract it before the first repartitioning of the pipeline",
+                        + " after it, so these can be late. Correct the timestamp with an extractor, before the first repartitioning",
                 partition.topic(),
                 partition.partition(),
                 offset,

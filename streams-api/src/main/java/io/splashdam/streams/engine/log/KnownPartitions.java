@@ -86,11 +86,10 @@ public final class KnownPartitions {
     public void expectNew(TopicPartition partition, String toStartOver) {
         if (hasRead(partition) && logClient.endOffset(partition) > 0) {
             throw new StartFailure("Group " + group + " has no committed offset for " + partition
-                    + ", which it has read before. The offset has expired (offsets.retention.minutes) or has been deleted."
-                    + " To continue, set each missing offset to the first unprocessed record with `splashdam groups --reset-offsets --group "
+                    + ", which it has read before. The offset has expired or was deleted."
+                    + " Set it to the first unprocessed record with `splashdam groups --reset-offsets --group "
                     + group + " --topic " + partition.topic() + ":" + partition.partition()
-                    + " --to-offset N --execute`; an earlier offset repeats records, and a later one skips them. "
-                    + toStartOver);
+                    + " --to-offset N --execute`. " + toStartOver);
         }
     }
 

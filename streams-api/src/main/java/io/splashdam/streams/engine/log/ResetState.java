@@ -88,7 +88,7 @@ public sealed interface ResetState {
 
         @Override
         public String remedy() {
-            return Remedy.RECALCULATE_OR_RESET.toString();
+            return Remedy.FINISH_RESET.toString();
         }
     }
 

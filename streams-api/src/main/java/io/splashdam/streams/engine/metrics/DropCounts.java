@@ -40,7 +40,7 @@ public final class DropCounts {
     /**
      * Describes an operator with too many late records. The texts have no final period.
      *
-     * @param advice is the same for operators that need the same remedy; empty if {@code count} includes the remedy
+     * @param advice says why the records were late, and is the same for operators with the same cause; empty if {@code count} says it
      */
     public record LateLoss(String count, String advice) {
         @Override
@@ -48,6 +48,13 @@ public final class DropCounts {
             return advice.isEmpty() ? count : count + ". " + advice;
         }
     }
+
+    /**
+     * Describes the first record of an operator and cause. The texts have no final period.
+     *
+     * @param record its position and time
+     */
+    public record Example(String record, String remedy) {}
 
     private static final class Entry {
         final DroppedRecords first;
@@ -69,7 +76,8 @@ public final class DropCounts {
         }
 
         DroppedRecords with(long records) {
-            return new DroppedRecords(first.operator(), first.label(), first.cause(), records, first.firstExample());
+            return new DroppedRecords(
+                    first.operator(), first.label(), first.cause(), records, first.firstExample(), first.remedy());
         }
     }
 
@@ -82,7 +90,7 @@ public final class DropCounts {
     }
 
     /** Returns the action that counts a record. The example is used only if no task has asked for this action before. */
-    public synchronized Runnable counter(String operator, String label, Cause cause, Supplier<String> example) {
+    public synchronized Runnable counter(String operator, String label, Cause cause, Supplier<Example> example) {
         return entry(operator, label, cause, example).count::increment;
     }
 
@@ -91,17 +99,20 @@ public final class DropCounts {
         if (from < to && !Objects.equals(deletedTo.put(partition, to), to)) {
             String example = "topic " + partition.topic() + ", partition " + partition.partition() + ", offsets " + from
                     + " to " + (to - 1);
-            entry(source, label, Cause.DELETED, () -> example).count.add(to - from);
+            entry(source, label, Cause.DELETED, () -> new Example(example, Cause.DELETED.remedy()))
+                    .count
+                    .add(to - from);
         }
     }
 
-    private Entry entry(String operator, String label, Cause cause, Supplier<String> example) {
+    private Entry entry(String operator, String label, Cause cause, Supplier<Example> example) {
         for (Entry entry : entries) {
             if (entry.first.operator().equals(operator) && entry.first.cause() == cause) {
                 return entry;
             }
         }
-        Entry added = new Entry(new DroppedRecords(operator, label, cause, 0, example.get()));
+        Example first = example.get();
+        Entry added = new Entry(new DroppedRecords(operator, label, cause, 0, first.record(), first.remedy()));
         firstDropListener.accept(added.first);
         entries.add(added);
         return added;
@@ -157,7 +168,7 @@ public final class DropCounts {
                 dropped.stream().mapToLong(DroppedRecords::count).sum(),
                 received,
                 share);
-        return Optional.of(new LateLoss(text, lateness(operator).advice()));
+        return Optional.of(new LateLoss(text, lateness(operator).explanation()));
     }
 
     /** Declares that the caller has received the final counts, so that the log need not repeat its warnings at the end. */

@@ -43,30 +43,17 @@ public final class Lateness {
         counts.incrementAndGet(index);
     }
 
-    /** Returns sentences that say how late the records were, and what would have kept them. */
-    String advice() {
+    /** Says why most of the records were late. The caller adds what to do about the incomplete results. */
+    String explanation() {
         long total = IntStream.range(0, counts.length()).mapToLong(counts::get).sum();
         if (total == 0) {
-            return "Use a longer grace period or history";
+            return "The grace period or history is too short for them";
         }
-        Limit needed = covering(total * KEPT_SHARE);
-        if (closedAtStart.get() > total / 2) {
-            return "Their windows were already closed at the start. " + afterEarlierRun()
-                    + ". Otherwise a grace period of " + needed.text + " would have kept 99.9 % of them";
-        }
-        return "Half of them came within "
-                + covering(total / 2.0).text + " after their window, and a grace period of "
-                + needed.text + " would have kept 99.9 % of them. "
-                + (needed.durationMs > DAY_MS
-                        ? "They arrived after much newer records. Input that exists at the start is counted in any order, so use "
-                                + Remedy.RECALCULATE_OR_RESET
-                        : "Set that grace period, or save such records with withLateRecords");
-    }
-
-    /** No grace period helps after the end of the input, because that closes the last windows whatever their grace period is. */
-    public static String afterEarlierRun() {
-        return "To count them, use " + Remedy.RECALCULATE_OR_RESET
-                + ". If a run to the end has closed the windows, end later runs " + Remedy.KEEP_WINDOWS;
+        String grace = " grace period of " + covering(total * KEPT_SHARE).text + " would have kept 99.9 % of them";
+        // The end of the input closes the last windows whatever their grace period is.
+        return closedAtStart.get() > total / 2
+                ? "An earlier run has closed their windows. Unless it used " + Remedy.CLOSING_OPTION + ", a" + grace
+                : "A" + grace;
     }
 
     private Limit covering(double records) {

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.monitor;
 import io.splashdam.broker.console.StepReport;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.StepNodes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -53,7 +54,7 @@ public final class FieldWarnings {
         ProcessorTopology current = topology.get();
         for (StepNodes step : StepNodes.of(current)) {
             byField(step, meter).forEach((field, warning) -> {
-                String label = StepReport.label(step.name(current), step.call().place());
+                String label = step.label(current);
                 if ((!suspected.add(label + field) || isLast) && reported.add(label + field)) {
                     log.warn("{}: {} {}", applicationId, label, warning);
                 }

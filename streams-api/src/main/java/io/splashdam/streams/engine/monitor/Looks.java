@@ -1,11 +1,11 @@
 package io.splashdam.streams.engine.monitor;
 
 import io.splashdam.broker.console.LookReport;
-import io.splashdam.broker.console.StepReport;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.metrics.Probe;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.StepNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,9 +92,7 @@ public final class Looks {
         if (step == null) {
             return null;
         }
-        Look look = new Look(
-                step.main().name(),
-                StepReport.label(step.name(current), step.call().place()));
+        Look look = new Look(step.main().name(), step.label(current));
         attached.add(new Attached(look, current, step));
         setProbes();
         return look;

@@ -5,6 +5,7 @@ import io.splashdam.broker.console.LookReport.Item;
 import io.splashdam.broker.console.StepReason;
 import io.splashdam.streams.engine.metrics.Probe;
 import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.StepNodes;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
+import io.splashdam.streams.engine.topology.StepNodes;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

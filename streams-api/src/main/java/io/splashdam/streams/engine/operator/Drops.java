@@ -37,7 +37,7 @@ public final class Drops {
     /** Counts a dropped record. */
     public void add(Cause cause, Row in) {
         addToMetric();
-        report(cause, in.origin(), in.timestampMs(), () -> "", in);
+        report(cause, in.origin(), in.timestampMs(), () -> "", cause::remedy, in);
     }
 
     /** Counts a record whose window has expired in the table with which it is to be joined. */
@@ -47,8 +47,8 @@ public final class Drops {
                 Cause.LATE,
                 in.origin(),
                 in.timestampMs(),
-                () -> ", whose window has expired in the joined table. Give that table a longer"
-                        + " Materialized.withRetention");
+                () -> ", whose window has expired in the joined table",
+                () -> "Give that table a longer Materialized.withRetention");
     }
 
     /** Counts a record that is older than the history of a versioned table. */
@@ -58,7 +58,8 @@ public final class Drops {
                 Cause.LATE,
                 in.origin(),
                 in.timestampMs(),
-                () -> ", which is older than the history of the versioned table. Give its store a longer history");
+                () -> ", which is older than the history of the versioned table",
+                () -> "Give its store a longer history");
     }
 
     /** Counts a record that is joined with a table which has changed since its timestamp. The record is not dropped. */
@@ -89,7 +90,12 @@ public final class Drops {
      * @param result describes that result; called for the first record only
      */
     public void addAfterResult(Row in, Supplier<String> result) {
-        report(Cause.LATE_FOR_RESULT, in.origin(), in.timestampMs(), () -> ", " + result.get());
+        addAfterResult(in, result, Cause.LATE_FOR_RESULT.remedy());
+    }
+
+    /** Does the same for an operator that has no grace period. */
+    public void addAfterResult(Row in, Supplier<String> result, String remedy) {
+        report(Cause.LATE_FOR_RESULT, in.origin(), in.timestampMs(), () -> ", " + result.get(), () -> remedy);
     }
 
     /** Counts a record that lacks the key or the value that the operator requires. */
@@ -117,14 +123,29 @@ public final class Drops {
      * @param details returns what follows the position in the example; called for the first record only
      */
     public void report(Cause cause, @Nullable Origin origin, long timestampMs, Supplier<String> details) {
-        report(cause, origin, timestampMs, details, null);
+        report(cause, origin, timestampMs, details, cause::remedy, null);
+    }
+
+    /** Does the same with another remedy than the usual one of the cause. */
+    void report(
+            Cause cause, @Nullable Origin origin, long timestampMs, Supplier<String> details, Supplier<String> remedy) {
+        report(cause, origin, timestampMs, details, remedy, null);
     }
 
     private void report(
-            Cause cause, @Nullable Origin origin, long timestampMs, Supplier<String> details, @Nullable Row in) {
+            Cause cause,
+            @Nullable Origin origin,
+            long timestampMs,
+            Supplier<String> details,
+            Supplier<String> remedy,
+            @Nullable Row in) {
         Runnable counter = counters.get(cause);
         if (counter == null) {
-            counter = counts.counter(node, label, cause, () -> position(origin, timestampMs) + details.get());
+            counter = counts.counter(
+                    node,
+                    label,
+                    cause,
+                    () -> new DropCounts.Example(position(origin, timestampMs) + details.get(), remedy.get()));
             counters.put(cause, counter);
         }
         counter.run();

@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 public record FailedRecord(String topic, int partition, long offset, String detail) {
     /** Returns a record that no topic contains, such as a line of a file. Other bytes at the same place are another record. */
     public static FailedRecord at(String place, byte @Nullable [] bytes) {
-        return new FailedRecord("", -1, -1, place + " (checksum " + Integer.toHexString(Arrays.hashCode(bytes)) + ")");
+        return withChecksum(place, Arrays.hashCode(bytes));
+    }
+
+    private static FailedRecord withChecksum(String place, int checksum) {
+        return new FailedRecord("", -1, -1, place + " (checksum " + Integer.toHexString(checksum) + ")");
     }
 
     /** Returns the input record from which a row was derived, or else the row itself. */
@@ -25,7 +29,8 @@ public record FailedRecord(String topic, int partition, long offset, String deta
         TopicPartition read = origin == null ? null : origin.read();
         if (origin == null || read == null) {
             String time = " at " + DropCounts.time(row.timestampMs());
-            return at("the input of " + operator + describeKey(row.key()) + time, keyOf(row));
+            return withChecksum(
+                    "a record" + describeKey(row.key()) + time, 31 * operator.hashCode() + Arrays.hashCode(keyOf(row)));
         }
         String detail = origin.isOfBlock() ? "row " + origin.offset() % RowBlock.MAX_ROWS : "";
         return new FailedRecord(read.topic(), read.partition(), origin.readOffset(), detail);

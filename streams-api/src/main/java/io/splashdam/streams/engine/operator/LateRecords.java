@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
-import io.splashdam.streams.engine.metrics.Lateness;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.PartitionTimes;
 import java.nio.charset.StandardCharsets;
@@ -128,7 +128,7 @@ public final class LateRecords {
             headers.add(header(WINDOW_END, endMs));
             headers.add(header(CLOSED_UP_TO, closedUpToMs));
             output.forwardToExcluded(in.withHeaders(headers));
-            drops.report(Cause.SAVED_LATE, origin, in.timestampMs(), () -> details(streamTimeMs, null, null));
+            drops.report(Cause.SAVED_LATE, origin, in.timestampMs(), () -> details(streamTimeMs, null));
         } else if (isMissed) {
             long closingMs = endMs + (streamTimeMs - closedUpToMs);
             // No partition of this run has closed a window that was closed at its start.
@@ -138,7 +138,11 @@ public final class LateRecords {
             Cause cause =
                     isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
             drops.report(
-                    cause, origin, in.timestampMs(), () -> details(streamTimeMs, read == null ? null : origin, ahead));
+                    cause,
+                    origin,
+                    in.timestampMs(),
+                    () -> details(streamTimeMs, ahead),
+                    () -> remedy(cause, read == null ? null : origin));
             // Otherwise another stream of a cogroup has closed the window, at an unknown time.
             if (!isTaken && firstEndMs <= closedUpToMs) {
                 drops.addLateness(graceMs + closedUpToMs - firstEndMs + 1, wasClosedAtStart);
@@ -147,33 +151,45 @@ public final class LateRecords {
         isMissed = false;
     }
 
-    private String details(long streamTimeMs, @Nullable Origin origin, @Nullable TopicPartition ahead) {
+    /** Names the missed window, and what has closed it. */
+    private String details(long streamTimeMs, @Nullable TopicPartition ahead) {
         String window =
                 startMs == endMs ? "" : ", window " + DropCounts.time(startMs) + " to " + DropCounts.time(endMs);
-        String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
         if (endMs <= closedAtStartMs) {
-            return window + time + ". Its windows were already closed at the start. " + Lateness.afterEarlierRun();
+            return window + ", closed by an earlier run";
         }
-        time += describeLatest(streamTimeMs);
-        if (ahead != null) {
-            return window + time + ", closed by partition " + ahead.partition() + " of " + ahead.topic();
+        String time = (usesWatermarks ? ", watermark " : ", stream time ") + DropCounts.time(streamTimeMs);
+        return window
+                + time
+                + (ahead == null
+                        ? describeLatest(streamTimeMs)
+                        : ", closed by partition " + ahead.partition() + " of " + ahead.topic());
+    }
+
+    /** @param origin null if watermarks are in use */
+    private String remedy(Cause cause, @Nullable Origin origin) {
+        if (endMs <= closedAtStartMs) {
+            return "To count them, use " + Remedy.RECALCULATE_OR_RESET + ". If that run used " + Remedy.CLOSING_OPTION
+                    + ", omit it from now on";
         }
         TopicPartition read = origin == null ? null : origin.read();
-        if (origin == null || read == null || !read.topic().endsWith("-repartition")) {
-            return window + time;
+        if (cause == Cause.LATE_PARTITION_BEHIND
+                || origin == null
+                || read == null
+                || !read.topic().endsWith("-repartition")) {
+            return cause.remedy();
         }
-        String order = isOrderOfTime && origin.isOfBlock()
-                ? ""
-                : ". It has passed a repartition topic, which keeps the order of time only with exchange=packed and processing.order=time";
         // The partition from which the record came before the repartitioning is unknown.
-        return window + time + order + ". If a producer lags, use Consumed.withWatermarks";
+        return isOrderOfTime && origin.isOfBlock()
+                ? "Use a longer grace period, or Consumed.withWatermarks if a producer lags"
+                : "To keep the order of time in a repartitioning, set exchange=packed and processing.order=time, or use Consumed.withWatermarks";
     }
 
     /** Names the record that has advanced the time, unless it was one of an earlier run, or of the other side of a join. */
     private String describeLatest(long streamTimeMs) {
         return latestPartition == null || latestMs < streamTimeMs
                 ? ""
-                : ", advanced by the record at " + Drops.position(latestPartition, latestOffset, latestMs);
+                : ", advanced by the record at " + Drops.position(latestPartition, latestOffset, -1);
     }
 
     private static Header header(String name, long timeMs) {

@@ -344,10 +344,10 @@ public final class WaitingRecords {
                 : entries.stream()
                         .filter(entry -> !entry.serialize())
                         .findFirst()
-                        .map(entry -> "a record at " + entry.place.id
+                        .map(entry -> "a record that waits for mapAsync"
                                 + (entry.place.isStorable
                                         ? " is too large or has no serde; pass serdes to mapAsync with Held.with"
-                                        : " waits before a table that expires rows or is restored from its topic"))
+                                        : " is followed by a table that expires rows or is restored from its topic"))
                         .orElse("");
     }
 

@@ -55,9 +55,8 @@ final class Copartitioning {
                             "Operator " + copartition.operator() + " joins topic " + first + " with " + count
                                     + " partitions and topic " + topic + " with " + found
                                     + ", so records with the same key may be in different partitions."
-                                    + " Put repartition() between one of the topics and the join: the one that has grown, if any."
-                                    + " While they are empty, you can also give both topics the same number of partitions."
-                                    + " Existing records do not move to added partitions, and would miss their partners");
+                                    + " Put repartition() between the join and one topic (the one that has grown, if any),"
+                                    + " or give both topics the same number of partitions while they are empty");
                 }
             }
             if (first != null) {

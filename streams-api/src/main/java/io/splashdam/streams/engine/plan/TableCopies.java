@@ -73,7 +73,7 @@ final class TableCopies {
                 original.name() + storedName.substring(original.storedName().length());
         StoreSerdes serdes = topology.storeSerdes(original.name());
         AggregateStore rows = new AggregateStore(original.name(), serdes.key(), serdes.value(), false);
-        String reason = "later tasks need a copy of table " + topology.storeLabel(original.name());
+        String reason = "later tasks need a copy of the store " + topology.storeLabel(original.name());
         Repartition exchange = new Repartition(storedName + "-repartition", 0, false, reason);
         draft.edit(builder -> builder.onBehalfOf(writer.name(), () -> {
             EditableGraph graph = builder.edit();

@@ -21,17 +21,19 @@ public record TaskCountChange(int before, int now, boolean hasOwnChangelog) {
 
     /** Returns the sentences that say how to go on. */
     public String remedy() {
-        String keep = "Do not add partitions to changelogs or repartition topics. To keep the state, put"
-                + " repartition(Repartitioned.numberOfPartitions(" + before + ")) before the first store of each input:"
-                + " selectKey().repartition().groupByKey() replaces groupBy(), and stream().repartition().toTable()"
-                + " replaces table(). This requires keys that were hashed as by Kafka's Java client. Start with"
-                + " state.changes=fail, because generated names change. ";
-        String move = hasOwnChangelog && now % before == 0 && !Profile.isKafkaStreams()
-                ? "If the program asks for more tasks, " + Remedy.rescale(now) + " moves the state. "
-                : "";
-        return move + (hasOwnChangelog ? keep : "")
-                + "Even empty state needs a repartition() before it if an input has grown, because the records of a"
-                + " key are then in two partitions.";
+        if (!hasOwnChangelog) {
+            return "If an input has grown, put repartition() before the store, even if it starts empty.";
+        }
+        String move =
+                canMove() ? "If the program asks for more tasks, " + Remedy.rescale(now) + " moves the state. " : "";
+        // Kafka Streams' default would start with other generated names, and so without the state.
+        return move + "If an input has grown, put repartition(Repartitioned.numberOfPartitions(" + before
+                + ")) before its first store"
+                + (Profile.isKafkaStreams() ? ", and start with state.changes=fail." : ".");
+    }
+
+    private boolean canMove() {
+        return hasOwnChangelog && now % before == 0 && !Profile.isKafkaStreams();
     }
 
     /** Returns the failure that stops an application after the checks of its start. */
@@ -39,6 +41,6 @@ public record TaskCountChange(int before, int now, boolean hasOwnChangelog) {
         return new StartFailure(
                 StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC,
                 "A topic has another number of partitions, so the keys of store " + store + " " + problem() + ". "
-                        + remedy() + " To start again, use " + Remedy.START_AGAIN);
+                        + remedy() + (canMove() ? "" : " To start again, use " + Remedy.START_AGAIN));
     }
 }

@@ -223,7 +223,7 @@ public record TaskPlan(
                                 "Operator " + topology.nodeLabel(node.name()) + " gets the records of topic "
                                         + String.join(" and topic ", topics.values())
                                         + " partitions, so several tasks would have state for the same key. Put repartition() before"
-                                        + " that operator, give the topics the same number of partitions, or set processing.order=arrival");
+                                        + " that operator, or set processing.order=arrival");
                     }
                 }
             }
@@ -290,7 +290,7 @@ public record TaskPlan(
         List<String> ways = waiting.stream()
                 .flatMap(part -> part.sinks().stream())
                 .filter(sink -> topology.isRepartition(sink.topic()))
-                .map(sink -> sink.name() + " to " + sink.topic())
+                .map(sink -> topology.nodeLabel(sink.name()) + " to " + sink.topic())
                 .toList();
         return new StartFailure("The repartition topics of the topology form a cycle (" + String.join(", ", ways)
                 + "). Replace one of them by a topic of your own: write to it with to(), and read it with stream()");

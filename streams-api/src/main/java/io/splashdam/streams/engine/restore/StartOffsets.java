@@ -210,7 +210,7 @@ public final class StartOffsets {
 
     private StartFailure unknown(Set<?> inputs) {
         return new StartFailure("Group " + config.applicationId() + " has no committed offset for any of " + inputs
-                + ", but its stores are not empty. The offsets may have expired, or have been deleted with their topics."
+                + ", although it has state. The offsets have expired or were deleted."
                 + " Set each offset to the first unprocessed record with `splashdam groups --reset-offsets`, or use "
                 + Remedy.START_AGAIN);
     }

@@ -14,10 +14,8 @@ public final class UnreadableState extends SerializationException {
     public UnreadableState(String store, Exception cause) {
         super(
                 "The store " + store + " contains an entry that its serde cannot read (" + cause
-                        + "). If the class of its entries has changed, let the serde read the old format too, or process"
-                        + " the input again with " + Remedy.START_AGAIN
-                        + ". If the input of a table has a bad row, also add "
-                        + Remedy.setting("deserialization.exception.handler", "continue") + ", which skips that row",
+                        + "). Let the serde read the old format too, or process the input again with "
+                        + Remedy.START_AGAIN,
                 cause);
     }
 }

@@ -89,8 +89,10 @@ public record DefaultSerdes(
         Serde<?> serde = chosen != null ? chosen : ConfiguredSerde.newInstanceOf(byDefault);
         if (serde == null) {
             throw new TopologyException(node + " has no " + what + " serde; name one with Consumed, Grouped,"
-                    + " Repartitioned, Materialized or Produced, or set default." + what + ".serde"
-                    + (Profile.isKafkaStreams() ? "" : ", or declare your classes with StreamsBuilder.withTypes"));
+                    + " Repartitioned, Materialized or Produced, or "
+                    + (Profile.isKafkaStreams()
+                            ? "set default." + what + ".serde"
+                            : "declare your classes with StreamsBuilder.withTypes"));
         }
         return serde;
     }

@@ -81,10 +81,10 @@ final class InputValues {
         for (ExpectedField field : missing) {
             String similar = field.similarName();
             if (similar != null) {
-                var misspelled = new SerializationException("the file has no column for " + field.label() + ", but has "
-                        + similar + "; correct the name, add @JsonAlias(\"" + similar
-                        + "\"), or declare the field as an Optional");
-                throw OperatorFailure.ofRow(source, record, new UnreadableRecord(codec, value.length(), misspelled));
+                var misspelled = new SerializationException(
+                        "the file has no column for " + field.label() + ", but has " + similar + "; add @JsonAlias(\""
+                                + similar + "\") if that is the column, or else declare the field as an Optional");
+                throw OperatorFailure.ofRow(source, record, new UnreadableRecord(misspelled));
             }
             absent.addMissingColumn(field, line);
         }

@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks that a record will meet the other records with its key (docs/internals/order.md#where-keys-are). */
 interface PartitionCheck {
     String OTHER_PRODUCER =
-            "The producer uses another partitioner or serializes keys differently, or partitions have been added. Put repartition() between"
-                    + " the topic and the join (for a table: stream().repartition().toTable()), or write to a new topic"
-                    + " with the partitioner of Kafka's Java client (in librdkafka: partitioner=murmur2_random) and the application's serde (for JSON: JsonSerde.forKeys()).";
+            "Its producer partitions keys differently. Put repartition() between the topic and the join (for a table: stream().repartition().toTable()).";
     String OTHER_SERDE =
             "The two inputs are repartitioned with different key serdes. Give both the same one, with Repartitioned,"
                     + " Grouped, Joined or Materialized.";

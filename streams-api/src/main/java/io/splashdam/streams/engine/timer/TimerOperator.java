@@ -157,7 +157,8 @@ public final class TimerOperator implements Operator {
                     .addAfterResult(
                             row,
                             () -> "when records or timers up to " + DropCounts.time(earlierCallMs)
-                                    + " had been processed");
+                                    + " had been processed",
+                            "Use a longer late.records.wait.ms");
         }
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.topology;
 import io.splashdam.streams.TopologyDescription;
 import java.lang.StackWalker.StackFrame;
 import java.util.Iterator;
+import java.util.regex.Pattern;
 
 /**
  * Identifies the call with which the application has added a node or a store.
@@ -16,6 +17,7 @@ public record CallSite(String method, String place, int number) {
     private static final String API = TopologyDescription.class.getPackageName() + ".";
     private static final String TOPOLOGY = CallSite.class.getPackageName() + ".";
     private static final String DSL = TOPOLOGY.substring(0, TOPOLOGY.lastIndexOf("topology")) + "dsl.";
+    private static final Pattern GENERATED = Pattern.compile("\\d{10}");
 
     /** Returns the innermost call of the API on the current thread's stack. */
     static CallSite current(int number) {
@@ -46,9 +48,9 @@ public record CallSite(String method, String place, int number) {
                 || type.equals(API + "Topology");
     }
 
-    /** Returns how messages name a node: {@code to (Pages.java:31, KSTREAM-SINK-0000000004)}. */
-    String label(String node) {
-        return method + " (" + place + ", " + node + ")";
+    /** Returns true if the DSL has generated a name, such as {@code KSTREAM-SINK-0000000004}. Messages omit such names. */
+    static boolean isGenerated(String name) {
+        return GENERATED.matcher(name).find();
     }
 
     /** Returns a text such as {@code count (Pages.java:30)}. */

@@ -14,13 +14,20 @@ record CallSites(Map<String, CallSite> nodes, Map<String, CallSite> stores) {
         return new CallSites(Map.copyOf(nodes), Map.copyOf(stores));
     }
 
-    String nodeLabel(String node) {
+    /** Names a node by its call alone, because the other nodes of its step may not have been added yet. */
+    String callLabel(String node) {
         CallSite site = nodes.get(node);
-        return site == null ? node : site.label(node);
+        if (site == null) {
+            return node;
+        }
+        return CallSite.isGenerated(node) ? site.toString() : site.method() + " " + node + " (" + site.place() + ")";
     }
 
     String storeLabel(String store) {
         CallSite site = stores.get(store);
-        return site == null ? store : store + " of " + site;
+        if (site == null) {
+            return store;
+        }
+        return CallSite.isGenerated(store) ? "of " + site : store + " of " + site;
     }
 }

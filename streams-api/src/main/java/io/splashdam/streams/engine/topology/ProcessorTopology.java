@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.topology;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.TopologyDescription;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Represents the processing graph of an application. It is created by a {@code StreamsBuilder}, or node by node with
@@ -22,6 +24,11 @@ import java.util.stream.Stream;
  */
 public final class ProcessorTopology {
     private final Supplier<TopologyGraph> graph;
+
+    /** Is kept because each task asks for the labels of its nodes. */
+    private volatile @Nullable Labels labels;
+
+    private record Labels(TopologyGraph graph, Map<String, String> byNode) {}
 
     /**
      * Creates a topology.
@@ -108,7 +115,7 @@ public final class ProcessorTopology {
      * added.
      */
     public List<Copartition> copartitions() {
-        return graph().copartitions();
+        return graph().copartitions(this::nodeLabel);
     }
 
     /** Returns the names of the input nodes by the name of each operator that joins by key. */
@@ -155,14 +162,34 @@ public final class ProcessorTopology {
     }
 
     /**
-     * Returns how messages name a node: {@code to (Pages.java:31, KSTREAM-SINK-0000000004)}. An unknown name is returned
+     * Returns how messages name a node, which is by its step: {@code count visits (Pages.java:30)}. An unknown name is returned
      * as it is.
      */
     public String nodeLabel(String node) {
-        return graph().callSites().nodeLabel(node);
+        return labels().getOrDefault(node, node);
     }
 
-    /** Returns how messages name a store: {@code counts of count (Pages.java:30)}. An unknown name is returned as it is. */
+    @SuppressWarnings("ReferenceEquality")
+    private Map<String, String> labels() {
+        TopologyGraph current = graph();
+        Labels known = labels;
+        if (known == null || known.graph() != current) {
+            ProcessorTopology fixed = new ProcessorTopology(current);
+            Map<String, String> byNode = new HashMap<>();
+            for (StepNodes step : StepNodes.of(fixed)) {
+                String label = step.label(fixed);
+                step.nodes().forEach(node -> byNode.put(node.name(), label));
+            }
+            known = new Labels(current, byNode);
+            labels = known;
+        }
+        return known.byNode();
+    }
+
+    /**
+     * Returns what follows the word "store" in messages: {@code counts of count (Pages.java:30)}, or {@code of count (Pages.java:30)}
+     * for a generated name. An unknown name is returned as it is.
+     */
     public String storeLabel(String store) {
         return graph().callSites().storeLabel(store);
     }

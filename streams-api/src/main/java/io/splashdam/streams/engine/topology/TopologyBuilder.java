@@ -92,9 +92,9 @@ public final class TopologyBuilder {
         }
     }
 
-    /** See {@link ProcessorTopology#nodeLabel}. */
+    /** Returns how messages name a node while the topology is incomplete. Later, use {@link ProcessorTopology#nodeLabel}. */
     public String label(String node) {
-        return callSites.nodeLabel(node);
+        return callSites.callLabel(node);
     }
 
     /** Returns the code that has added the nodes and stores. */

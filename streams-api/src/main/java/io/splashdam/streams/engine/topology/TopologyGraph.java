@@ -142,12 +142,12 @@ public record TopologyGraph(
                 callSites);
     }
 
-    List<Copartition> copartitions() {
+    List<Copartition> copartitions(UnaryOperator<String> labels) {
         List<Copartition> found = new ArrayList<>();
         joined.forEach((operator, inputs) -> {
             Set<String> topics = new LinkedHashSet<>();
             inputs.forEach(input -> addTopicsAbove(input, topics));
-            found.add(new Copartition(callSites.nodeLabel(operator), List.copyOf(topics)));
+            found.add(new Copartition(labels.apply(operator), List.copyOf(topics)));
         });
         return found;
     }

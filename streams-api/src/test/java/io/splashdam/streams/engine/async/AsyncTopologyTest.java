@@ -188,7 +188,7 @@ class AsyncTopologyTest {
                     .isInstanceOf(ProcessingFailure.class)
                     .hasMessageStartingWith(
                             "Topic in, partition 0, offset 1, operator mapAsync (AsyncTopologyTest.java:")
-                    .hasMessageEndingWith("KSTREAM-MAPASYNC-0000000001): java.lang.IllegalStateException: HTTP 500")
+                    .hasMessageEndingWith("): java.lang.IllegalStateException: HTTP 500")
                     .hasCauseInstanceOf(IllegalStateException.class);
         }
     }

@@ -31,7 +31,7 @@ class SourceTest {
     void aNegativeTimestampIsAFailureThatNamesTheRemedy() {
         assertThatThrownBy(() -> pipe(null, -1))
                 .isInstanceOf(ProcessingFailure.class)
-                .hasMessageContaining("KSTREAM-SOURCE-0000000000")
+                .hasMessageContaining("operator stream in (SourceTest.java:")
                 .hasStackTraceContaining("withTimestampExtractor");
     }
 

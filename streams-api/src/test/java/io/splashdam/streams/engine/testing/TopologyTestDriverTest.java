@@ -218,8 +218,8 @@ class TopologyTestDriverTest {
             topic.pipeInput("k", "1");
             assertThatThrownBy(() -> topic.pipeInput("k", "x"))
                     .isInstanceOf(ProcessingFailure.class)
-                    .hasMessageContaining("Topic in, partition 0, offset 1, operator mapValues (")
-                    .hasMessageContaining("KSTREAM-MAPVALUES-0000000001)")
+                    .hasMessageContaining(
+                            "Topic in, partition 0, offset 1, operator mapValues (TopologyTestDriverTest.java:")
                     .hasCauseInstanceOf(NumberFormatException.class);
         }
     }
@@ -233,8 +233,7 @@ class TopologyTestDriverTest {
             TestInputTopic<String, String> topic = driver.createInputTopic("in", STRING, STRING);
             assertThatThrownBy(() -> topic.pipeInput("k", "x"))
                     .isInstanceOf(ProcessingFailure.class)
-                    .hasMessageContaining("operator to (TopologyTestDriverTest.java:")
-                    .hasMessageContaining("KSTREAM-SINK-0000000002)")
+                    .hasMessageContaining("operator to out (TopologyTestDriverTest.java:")
                     .hasMessageContaining("java.lang.String cannot be written by LongSerde");
         }
     }
@@ -257,7 +256,7 @@ class TopologyTestDriverTest {
         in.mapValues(value -> value.length()).to("out");
         assertThatThrownBy(() -> new TopologyTestDriver(builder.build()))
                 .isInstanceOf(TopologyException.class)
-                .hasMessageContaining("KSTREAM-SINK-0000000002) has no value serde")
-                .hasMessageContaining("default.value.serde");
+                .hasMessageFindingMatch("operator to out \\(TopologyTestDriverTest.java:\\d+\\) has no value serde")
+                .hasMessageContainingAll("Produced", "StreamsBuilder.withTypes");
     }
 }

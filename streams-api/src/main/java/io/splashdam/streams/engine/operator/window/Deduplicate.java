@@ -64,7 +64,8 @@ public final class Deduplicate implements Operator {
                     .addAfterResult(
                             in,
                             () -> "whose earlier copies may have been forgotten at stream time "
-                                    + DropCounts.time(streamTimeMs));
+                                    + DropCounts.time(streamTimeMs),
+                            "Give deduplicate a longer period");
         }
     }
 

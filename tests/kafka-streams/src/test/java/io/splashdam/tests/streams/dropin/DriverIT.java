@@ -32,7 +32,7 @@ class DriverIT {
     @Test
     void messagesNameTheCallsOfTheProgram() throws Exception {
         assertThat((String) Library.SPLASHDAM.call(DriverDetails.class, "missingSerde"))
-                .contains("operator stream (DriverDetails.java:");
+                .contains("operator stream in (DriverDetails.java:");
     }
 
     @Test

@@ -1,13 +1,5 @@
-package io.splashdam.streams.engine.monitor;
+package io.splashdam.streams.engine.topology;
 
-import io.splashdam.streams.engine.topology.CallSite;
-import io.splashdam.streams.engine.topology.KeyRoute;
-import io.splashdam.streams.engine.topology.OperatorKind;
-import io.splashdam.streams.engine.topology.ProcessorNode;
-import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,13 +19,12 @@ import java.util.stream.Stream;
  *            └───── others ───────┘     └─── core ────┘
  * </pre>
  */
-record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> core, List<TopologyNode> others) {
+public record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> core, List<TopologyNode> others) {
     private static final CallSite UNKNOWN = new CallSite("", "", 0);
-    private static final Pattern GENERATED = Pattern.compile("\\d{10}");
     private static final Pattern SUFFIX = Pattern.compile("(-cogroup)?-(merge|result)$");
 
     /** Returns the steps in the order of their calls. */
-    static List<StepNodes> of(ProcessorTopology topology) {
+    public static List<StepNodes> of(ProcessorTopology topology) {
         Map<Object, List<TopologyNode>> byCall = new LinkedHashMap<>();
         Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
                 .flatMap(part -> part.nodes().stream())
@@ -96,23 +87,23 @@ record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> core, List
     }
 
     /** Returns the step that has a node. */
-    static Optional<StepNodes> containing(ProcessorTopology topology, String node) {
+    public static Optional<StepNodes> containing(ProcessorTopology topology, String node) {
         return of(topology).stream()
                 .filter(step -> step.nodes().anyMatch(each -> each.name().equals(node)))
                 .findFirst();
     }
 
-    Stream<TopologyNode> nodes() {
+    public Stream<TopologyNode> nodes() {
         return Stream.concat(core.stream(), others.stream());
     }
 
     /** Returns the nodes that receive the input of the step. */
-    Stream<TopologyNode> entries() {
+    public Stream<TopologyNode> entries() {
         return core.stream().filter(node -> core.stream().noneMatch(other -> feeds(other, node)));
     }
 
     /** Returns the nodes that forward its output. */
-    Stream<TopologyNode> exits() {
+    public Stream<TopologyNode> exits() {
         return core.stream().filter(node -> core.stream().noneMatch(other -> feeds(node, other)));
     }
 
@@ -124,7 +115,7 @@ record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> core, List
     }
 
     /** Returns the method, followed by the topic or by a name that the application has chosen. */
-    String name(ProcessorTopology topology) {
+    public String name(ProcessorTopology topology) {
         Stream<String> topics =
                 core.stream().flatMap(StepNodes::topicsOf).filter(topic -> !topology.isRepartition(topic));
         Stream<String> nodes = core.stream()
@@ -138,11 +129,15 @@ record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> core, List
                         : Stream.empty();
         String given = Stream.of(topics, nodes, stores)
                 .flatMap(names -> names)
-                .filter(name -> !name.isEmpty()
-                        && (call.method().isEmpty() || !GENERATED.matcher(name).find()))
+                .filter(name -> !name.isEmpty() && (call.method().isEmpty() || !CallSite.isGenerated(name)))
                 .findFirst()
                 .orElse("");
         return (call.method() + " " + given).strip();
+    }
+
+    /** Returns how messages name the step: {@code count visits (Pages.java:30)}. */
+    public String label(ProcessorTopology topology) {
+        return call.place().isEmpty() ? name(topology) : name(topology) + " (" + call.place() + ")";
     }
 
     private static Stream<String> topicsOf(TopologyNode node) {
