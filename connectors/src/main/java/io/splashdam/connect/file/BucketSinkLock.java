@@ -6,7 +6,7 @@ import io.splashdam.broker.storage.DiskLocation;
 import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.broker.storage.Location;
 import io.splashdam.broker.storage.Upload;
-import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.connect.file.FileSinkOptions.Format;
 import io.splashdam.connect.file.Written.Entry;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.pipeline.connector.RetriableFailure;

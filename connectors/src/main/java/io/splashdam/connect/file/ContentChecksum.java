@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calculates a checksum of all bytes from the beginning of a file. It consists of two CRCs with different polynomials,
@@ -48,5 +49,17 @@ final class ContentChecksum {
 
     long value() {
         return first.getValue() << Integer.SIZE | second.getValue();
+    }
+
+    /** Returns the hash of a key or a value. It is 0 for null. */
+    static long hash(byte @Nullable [] bytes) {
+        if (bytes == null) {
+            return 0;
+        }
+        ContentChecksum checksum = new ContentChecksum();
+        checksum.update(bytes, 0, bytes.length);
+        // CRCs are linear, so they are mixed before they are added up or choose a slot.
+        long mixed = (checksum.value() + bytes.length + 1) * 0x9E3779B97F4A7C15L;
+        return mixed ^ (mixed >>> Integer.SIZE);
     }
 }

@@ -3,7 +3,7 @@ package io.splashdam.connect.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.storage.DiskLocation;
-import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.connect.file.FileSinkOptions.Format;
 import io.splashdam.connect.file.Written.Entry;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.CsvWriter;

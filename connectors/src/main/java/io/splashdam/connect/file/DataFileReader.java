@@ -29,14 +29,14 @@ interface DataFileReader extends AutoCloseable {
      * @param marks returns the mark for the header of the next record, or an empty string
      */
     static @Nullable DataFileReader open(
-            DataFiles files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks)
+            DataFileOptions files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks)
             throws IOException {
         return open(files, file, from, readsLastLine, marks, new GrowingFiles(files));
     }
 
     /** Opens a file whose checksum may be remembered. */
     static @Nullable DataFileReader open(
-            DataFiles files,
+            DataFileOptions files,
             DataFile file,
             FilePosition from,
             boolean readsLastLine,

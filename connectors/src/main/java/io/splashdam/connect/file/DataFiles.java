@@ -3,25 +3,17 @@ package io.splashdam.connect.file;
 import io.splashdam.broker.storage.BucketLocation;
 import io.splashdam.broker.storage.Location;
 import io.splashdam.broker.storage.Schemes;
-import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.FileFormat;
-import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
-import io.splashdam.connect.format.PathFields;
 import io.splashdam.connect.format.TextLines;
-import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +34,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable: the fields of a copy are set before it is returned.
  */
 public final class DataFiles implements RereadableSourceConnector {
-    /** A service waits this many times {@code settle.ms} for a writer that seems to have paused. */
-    private static final int PATIENCE_FACTOR = 10;
-
-    /** Even with {@code settle.ms=0}, a line that is being written must not count as complete. */
-    private static final long MIN_LAST_LINE_WAIT_MS = 1000;
-
     private final Path path;
     private final Location location;
     private final @Nullable String glob;
@@ -61,9 +47,6 @@ public final class DataFiles implements RereadableSourceConnector {
     private boolean hasHivePartitioning = true;
     private @Nullable String fileNameField;
     private InstantSource clock = InstantSource.system();
-
-    /** Is set in the copy that a source or a review gets. */
-    private @Nullable Context context;
 
     private DataFiles(Path path, @Nullable String glob, boolean isMirror) {
         if (glob != null) {
@@ -131,9 +114,10 @@ public final class DataFiles implements RereadableSourceConnector {
             throw new IllegalArgumentException("move.to=" + done + ": a mirror needs its files; read them as a feed");
         }
         Location target = Schemes.locate("move.to", done);
-        if (target instanceof BucketLocation != isInBucket()) {
+        boolean isInBucket = location instanceof BucketLocation;
+        if (target instanceof BucketLocation != isInBucket) {
             throw new IllegalArgumentException("move.to=" + target + ": expected a folder "
-                    + (isInBucket() ? "in a bucket" : "on a disk") + ", as " + location + " is");
+                    + (isInBucket ? "in a bucket" : "on a disk") + ", as " + location + " is");
         }
         if (location.relativeTo(target) != null) {
             throw new IllegalArgumentException(
@@ -201,7 +185,7 @@ public final class DataFiles implements RereadableSourceConnector {
 
     @Override
     public Source open(Context given) throws IOException {
-        DataFiles files = with(copy -> copy.context = given);
+        DataFileOptions files = options(given);
         if (format instanceof ParquetRows) {
             // A missing module is reported before the first file arrives.
             ParquetFile.factory();
@@ -216,7 +200,7 @@ public final class DataFiles implements RereadableSourceConnector {
 
     @Override
     public InputReview review(Context given) throws IOException {
-        DataFiles files = with(copy -> copy.context = given);
+        DataFileOptions files = options(given);
         return files.isTable()
                 ? new TableOffsets(files, given.offsets()).review(new FileWatch(files).list())
                 : new EventReview(files, given.offsets()).review();
@@ -224,7 +208,7 @@ public final class DataFiles implements RereadableSourceConnector {
 
     @Override
     public Map<String, String> accept(Context given) throws IOException {
-        DataFiles files = with(copy -> copy.context = given);
+        DataFileOptions files = options(given);
         return files.isTable()
                 ? new TableOffsets(files, given.offsets()).accept(new FileWatch(files).list())
                 : new EventReview(files, given.offsets()).accept();
@@ -292,107 +276,25 @@ public final class DataFiles implements RereadableSourceConnector {
         return fileNameField;
     }
 
-    /** Returns the fields that the path of a file gives to its records. */
-    Map<String, String> fieldsOf(String name) {
-        Map<String, String> fields = new LinkedHashMap<>(folderFieldsOf(name));
-        if (fileNameField != null && hasFields()) {
-            List<String> names = namesIn(name);
-            fields.put(fileNameField, names.get(names.size() - 1));
-        }
-        return fields;
+    private DataFileOptions options(Context context) {
+        return new DataFileOptions(
+                path,
+                location,
+                glob,
+                isMirror,
+                folder,
+                folderLocation,
+                format,
+                charset,
+                maxRecordBytes,
+                settleMs,
+                hasHivePartitioning,
+                fileNameField,
+                clock,
+                context);
     }
 
-    private Map<String, String> folderFieldsOf(String name) {
-        List<String> names = namesIn(name);
-        return PathFields.inFolders(
-                hasHivePartitioning && hasFields() ? names.subList(0, names.size() - 1) : List.of());
-    }
-
-    private static List<String> namesIn(String path) {
-        return List.of(path.replace(File.separatorChar, '/').split("/", -1));
-    }
-
-    private boolean hasFields() {
-        return format instanceof CsvLines || format instanceof JsonLines || format instanceof ParquetRows;
-    }
-
-    /** Returns false if a file has other records than one with the same content had under an earlier name. */
-    boolean mayBeRenamed(String earlierName, DataFile file) {
-        // A feed has delivered the records of a renamed file, whatever name they carry.
-        return isMirror
-                ? fieldsOf(earlierName).equals(fieldsOf(file.name()))
-                : isInFolder(file.location()) || folderFieldsOf(earlierName).equals(folderFieldsOf(file.name()));
-    }
-
-    /** Returns how long a service waits for a writer that seems to have paused. */
-    long patienceMs() {
-        return PATIENCE_FACTOR * settleMs;
-    }
-
-    /** Returns true if a last line without a line end is a record of a file of events. */
-    boolean readsLastLine(DataFile file) {
-        return isOnce()
-                || readsSettledFiles()
-                || isInBucket()
-                || file.quietMs() >= Math.max(patienceMs(), MIN_LAST_LINE_WAIT_MS);
-    }
-
-    /** Returns null to select the file, or the files directly in the directory. */
-    @Nullable
-    String glob() {
-        return glob;
-    }
-
-    boolean isMirror() {
-        return isMirror;
-    }
-
-    InstantSource clock() {
-        return clock;
-    }
-
-    Context context() {
-        return Objects.requireNonNull(context);
-    }
-
-    boolean isOnce() {
-        return context().isOnce();
-    }
-
-    /** A feed that moves its files passes on all their rows, because it has no earlier files to compare them with. */
-    boolean isTable() {
-        return context().isTable() && folder == null;
-    }
-
-    Location location() {
-        return location;
-    }
-
-    /** Returns true if the files are objects, which appear whole and never grow. */
-    boolean isInBucket() {
-        return location instanceof BucketLocation;
-    }
-
-    /** Returns the location of the {@link #folder}, which must be set. */
-    Location folderLocation() {
-        return Objects.requireNonNull(folderLocation);
-    }
-
-    boolean isInFolder(Location file) {
-        return folderLocation != null && file.relativeTo(folderLocation) != null;
-    }
-
-    /** Returns true if a service reads a file only when it has settled, and then takes it as complete. */
-    boolean readsSettledFiles() {
-        return folder != null || format instanceof WholeFiles;
-    }
-
-    /** Returns the path with its glob. */
-    String pattern() {
-        String start = location.normalized();
-        if (glob == null) {
-            return start.isEmpty() ? "." : start;
-        }
-        return start.isEmpty() ? glob : start + "/" + glob;
+    private String pattern() {
+        return DataFileOptions.pattern(location, glob);
     }
 }

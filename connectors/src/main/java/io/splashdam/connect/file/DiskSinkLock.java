@@ -3,7 +3,7 @@ package io.splashdam.connect.file;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.storage.DiskLocation;
 import io.splashdam.broker.storage.Location;
-import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.connect.file.FileSinkOptions.Format;
 import io.splashdam.connect.file.Written.Entry;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.pipeline.connector.RetriableFailure;

@@ -38,7 +38,7 @@ final class EventFileSource implements Source {
     /** If a file has grown by this much since it was last read, its new lines are a load. */
     private static final long MIN_LOAD_BYTES = 64 << 10;
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final FileWatch watch;
     private final EventOffsets offsets;
     private final MovedFiles moved;
@@ -82,7 +82,7 @@ final class EventFileSource implements Source {
     private boolean isLoading;
     private boolean hasEnded;
 
-    EventFileSource(DataFiles files, Map<String, String> committed, Runnable wakeUp) throws IOException {
+    EventFileSource(DataFileOptions files, Map<String, String> committed, Runnable wakeUp) throws IOException {
         this.files = files;
         this.watch = new FileWatch(files);
         this.offsets = new EventOffsets(files, committed);

@@ -33,7 +33,7 @@ final class EventOffsets {
     /** An export is compared with this many earlier ones, because the latest of them may have been incomplete. */
     private static final int MAX_EARLIER_READINGS = 4;
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final WriterId writer;
     private final ForeignOffsets foreign;
     private final Map<String, FilePosition> positions = new HashMap<>();
@@ -42,7 +42,7 @@ final class EventOffsets {
     private final Map<String, @Nullable String> changes = new HashMap<>();
     private long lastReading;
 
-    EventOffsets(DataFiles files, Map<String, String> committed) throws IOException {
+    EventOffsets(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.writer = new WriterId(committed);
         this.foreign = new ForeignOffsets(files, committed, EventOffsets::isOwn);

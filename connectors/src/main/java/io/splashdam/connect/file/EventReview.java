@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * the files again, and accepting their edits. An instance serves one call.
  */
 final class EventReview {
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final Map<String, String> committed;
     private final FileListing listing;
     private final EventOffsets offsets;
@@ -24,7 +24,7 @@ final class EventReview {
     private final FileComparison comparison;
     private final List<String> edits = new ArrayList<>();
 
-    EventReview(DataFiles files, Map<String, String> committed) throws IOException {
+    EventReview(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.committed = committed;
         this.offsets = new EventOffsets(files, committed);

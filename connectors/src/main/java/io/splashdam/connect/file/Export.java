@@ -27,7 +27,7 @@ final class Export {
     private static final int MAX_SHOWN_LINES = 3;
     private static final int MAX_SHOWN_CHARS = 120;
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final DataFile file;
     private final FilePosition from;
     private final Reading reading;
@@ -39,7 +39,8 @@ final class Export {
     private byte @Nullable [] sample;
 
     /** @throws RetriableFailure if the file is rewritten meanwhile */
-    Export(DataFiles files, DataFile file, FilePosition from, Reading reading, KnownRecords known) throws IOException {
+    Export(DataFileOptions files, DataFile file, FilePosition from, Reading reading, KnownRecords known)
+            throws IOException {
         this.files = files;
         this.file = file;
         this.from = from;
@@ -74,7 +75,7 @@ final class Export {
     }
 
     /** Passes the records from a position on to a receiver, ignores bad lines, and returns the position at the end. */
-    static FilePosition read(DataFiles files, DataFile file, FilePosition from, Consumer<SourceRecord> receiver)
+    static FilePosition read(DataFileOptions files, DataFile file, FilePosition from, Consumer<SourceRecord> receiver)
             throws IOException {
         try (DataFileReader reader = DataFileReader.open(files, file, from, files.readsLastLine(file), () -> "")) {
             Result result = Result.MORE;

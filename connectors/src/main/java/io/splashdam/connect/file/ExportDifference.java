@@ -78,7 +78,7 @@ final class ExportDifference {
 
     /** Adds the next record of the file. Returns its place, or {@code NONE} if the topic has refused it before. */
     int add(SourceRecord record) {
-        long hash = KnownRecords.hash(record.value());
+        long hash = ContentChecksum.hash(record.value());
         int index = matcher.take(hash);
         if (index != NONE && known.isRejected(index)) {
             rejected.add(known.spanAt(index));

@@ -38,7 +38,7 @@ final class Fields {
                 put(String.valueOf(i), words[i]);
             }
         }
-        row[KEY] = KnownRecords.hash(record.key()) << 1;
+        row[KEY] = ContentChecksum.hash(record.key()) << 1;
         return Arrays.copyOf(row, length);
     }
 
@@ -62,7 +62,7 @@ final class Fields {
         Integer column = columns.computeIfAbsent(name, any -> width() < MAX_COLUMNS ? width() : null);
         if (column != null) {
             boolean isTime = text.indexOf('-') == 4 && DATE.matcher(text).lookingAt();
-            row[column] = (KnownRecords.hash(text.getBytes(UTF_8)) << 1) | (isTime ? 1 : 0);
+            row[column] = (ContentChecksum.hash(text.getBytes(UTF_8)) << 1) | (isTime ? 1 : 0);
             length = Math.max(length, column + 1);
         }
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 final class FileComparison {
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final GrowingFiles growing;
     private final SortedMap<String, FilePosition> positions = new TreeMap<>();
     private final SortedMap<String, FilePosition> unassigned = new TreeMap<>();
@@ -34,7 +34,7 @@ final class FileComparison {
     private final SortedSet<String> deleted = new TreeSet<>();
     private long checkedBytes;
 
-    FileComparison(DataFiles files, Map<String, FilePosition> known, FileListing listing, GrowingFiles growing)
+    FileComparison(DataFileOptions files, Map<String, FilePosition> known, FileListing listing, GrowingFiles growing)
             throws IOException {
         this.files = files;
         this.growing = growing;

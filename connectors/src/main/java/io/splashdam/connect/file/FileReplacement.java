@@ -24,7 +24,7 @@ import java.util.Set;
  * sink whose {@code .written-ID} names its topic.
  */
 final class FileReplacement implements ReplacingSink {
-    private final FileSink sink;
+    private final FileSinkOptions sink;
     private final List<String> formerIds;
     private final FileSinkLock lock;
     private final FileSwap swap;
@@ -32,7 +32,7 @@ final class FileReplacement implements ReplacingSink {
     private final Map<TopicPartition, OffsetRanges> withdrawn;
 
     private FileReplacement(
-            FileSink sink,
+            FileSinkOptions sink,
             List<String> formerIds,
             FileSinkLock lock,
             FileSwap swap,
@@ -92,7 +92,7 @@ final class FileReplacement implements ReplacingSink {
     }
 
     static FileReplacement open(
-            FileSink sink,
+            FileSinkOptions sink,
             SinkConnector.Context context,
             Replacement.Request request,
             Map<TopicPartition, OffsetRanges> withdrawn)

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Finds the paths that the path and the glob of {@link DataFiles} select. Immutable. */
+/** Finds the paths that the path and the glob of {@link DataFileOptions} select. Immutable. */
 final class FileSelection {
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
 
@@ -31,12 +31,12 @@ final class FileSelection {
     /** @param paths the selected paths in any order. They need not be regular files */
     record Found(List<Location> paths, List<Location> jobFolders) {}
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final PathMatcher matcher;
     private final int maxDepth;
     private final boolean selectsUnderscores;
 
-    FileSelection(DataFiles files) {
+    FileSelection(DataFileOptions files) {
         String glob = Objects.requireNonNullElse(files.glob(), "*");
         this.files = files;
         this.matcher = matcher(glob);

@@ -13,7 +13,6 @@ import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.pipeline.connector.ScratchTarget;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -75,8 +74,13 @@ public record FileSink(
             this.extension = extension;
         }
 
-        boolean hasColumns() {
-            return this == CSV || this == PARQUET;
+        private FileSinkOptions.Format option() {
+            return switch (this) {
+                case TEXT -> FileSinkOptions.Format.TEXT;
+                case JSON -> FileSinkOptions.Format.JSON;
+                case CSV -> FileSinkOptions.Format.CSV;
+                case PARQUET -> FileSinkOptions.Format.PARQUET;
+            };
         }
     }
 
@@ -94,12 +98,6 @@ public record FileSink(
 
         Folders(String pattern) {
             this.path = DateTimeFormatter.ofPattern(pattern, Locale.ROOT);
-        }
-
-        String of(long timestampMs, ZoneId zone) {
-            return this == NONE
-                    ? ""
-                    : path.format(Instant.ofEpochMilli(timestampMs).atZone(zone));
         }
     }
 
@@ -178,14 +176,14 @@ public record FileSink(
 
     @Override
     public RewindableSink open(Context context) throws IOException {
-        return FileSinkWriter.open(this, location(), context);
+        return FileSinkWriter.open(options(), location(), context);
     }
 
     @Override
     public ReplacingSink openReplacement(
             Context context, Replacement.Request request, Map<TopicPartition, OffsetRanges> withdrawn)
             throws IOException {
-        return FileReplacement.open(this, context, request, withdrawn);
+        return FileReplacement.open(options(), context, request, withdrawn);
     }
 
     @Override
@@ -234,7 +232,7 @@ public record FileSink(
 
     @Override
     public Decoding decoding() {
-        return format.hasColumns() ? Decoding.COLUMNS : Decoding.VALUES;
+        return format.option().hasColumns() ? Decoding.COLUMNS : Decoding.VALUES;
     }
 
     @Override
@@ -242,7 +240,13 @@ public record FileSink(
         return "files in " + location();
     }
 
-    Location location() {
+    private Location location() {
         return Location.of(directory);
+    }
+
+    private FileSinkOptions options() {
+        DateTimeFormatter folderPath = folders == Folders.NONE ? null : folders.path;
+        return new FileSinkOptions(
+                directory, extension, rollBytes, rollMs, format.option(), types, folderPath, zone, skipsNullValues);
     }
 }

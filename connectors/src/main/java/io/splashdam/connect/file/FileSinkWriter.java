@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.storage.Location;
-import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.connect.file.FileSinkOptions.Format;
 import io.splashdam.connect.file.Written.Entry;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
@@ -41,7 +41,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
     private static final Logger log = LoggerFactory.getLogger(FileSinkWriter.class);
     private static final Pattern FILE_NAME = Pattern.compile("(.+?)-\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
 
-    private final FileSink sink;
+    private final FileSinkOptions sink;
     private final Location directory;
     private final boolean isReplacement;
     private final FileSinkLock lock;
@@ -55,7 +55,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
     private Columns columns = Columns.NONE;
 
     /** @param directory that of the sink, or the hidden folder of a replacement */
-    private FileSinkWriter(FileSink sink, Location directory, String id, FileSinkLock lock) {
+    private FileSinkWriter(FileSinkOptions sink, Location directory, String id, FileSinkLock lock) {
         this.sink = sink;
         this.directory = directory;
         this.isReplacement = !directory.equals(sink.location());
@@ -64,7 +64,8 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
         this.rewind = new FileRewind(directory, id, lock);
     }
 
-    static FileSinkWriter open(FileSink sink, Location directory, SinkConnector.Context context) throws IOException {
+    static FileSinkWriter open(FileSinkOptions sink, Location directory, SinkConnector.Context context)
+            throws IOException {
         if (sink.format().hasColumns()) {
             // A missing module must be reported before a record is accepted.
             Conversion.writerOf(sink.format());
@@ -83,7 +84,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
     }
 
     /** Gives the files that a crash has left open their final names. */
-    static void finishOpenFiles(FileSink sink, String id, FileSinkLock lock) throws IOException {
+    static void finishOpenFiles(FileSinkOptions sink, String id, FileSinkLock lock) throws IOException {
         new FileSinkWriter(sink, sink.location(), id, lock).finishStored();
     }
 

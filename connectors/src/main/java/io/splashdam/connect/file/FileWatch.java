@@ -25,7 +25,7 @@ final class FileWatch {
 
     private record Look(FileStamp stamp, long unchangedSinceMs, long foundMs) {}
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final FileSelection selection;
     private Map<String, Look> looks = Map.of();
     private boolean hasListed;
@@ -33,7 +33,7 @@ final class FileWatch {
     private long listedMs;
     private long pauseMs;
 
-    FileWatch(DataFiles files) {
+    FileWatch(DataFileOptions files) {
         this.files = files;
         this.selection = new FileSelection(files);
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class FilesPlace {
     static final String KEY = "#place";
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final String here;
 
     /** The last reading, if it was that of the same pattern in another place. */
@@ -34,7 +34,7 @@ final class FilesPlace {
 
     private record Visit(long listedMs, String place) {}
 
-    FilesPlace(DataFiles files, Map<String, String> committed) throws IOException {
+    FilesPlace(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.here = files.isInBucket()
                 ? ""

@@ -19,14 +19,14 @@ import java.util.stream.Collectors;
 final class ForeignOffsets {
     private static final Set<String> IDENTITY = Set.of(WriterId.KEY, EventOffsets.LAST_READING, FilesPlace.KEY);
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final Set<String> keys;
     private final boolean hasMarkedRecords;
 
     /** True for a mirror that follows a source {@code log}, whose records have no marks. */
     private final boolean replacesLog;
 
-    ForeignOffsets(DataFiles files, Map<String, String> committed, Predicate<String> isOwn) {
+    ForeignOffsets(DataFileOptions files, Map<String, String> committed, Predicate<String> isOwn) {
         this.files = files;
         this.keys = committed.keySet().stream()
                 .filter(key -> !isOwn.test(key) && !IDENTITY.contains(key))
@@ -43,7 +43,7 @@ final class ForeignOffsets {
     }
 
     /** Returns the failure of a source that cannot continue. */
-    static IOException failure(DataFiles files, List<String> edits) {
+    static IOException failure(DataFileOptions files, List<String> edits) {
         String answers = files.isMirror()
                 ? Remedy.RECALCULATE + " to calculate the results from the present files, or " + Remedy.ACCEPT
                         + " to keep the results and continue with later changes"
@@ -53,7 +53,7 @@ final class ForeignOffsets {
     }
 
     /** Says that the topic of a mirror may have records which the files have forgotten. */
-    static String formerFeed(DataFiles files) {
+    static String formerFeed(DataFileOptions files) {
         return files.pattern() + " has changed while it was read as a feed, and is now a mirror";
     }
 

@@ -30,11 +30,11 @@ final class GrowingFiles {
     /** @param file the file as it was listed when the check began */
     private record Check(DataFile file, Content expected, ContentChecksum found, long advancedMs) {}
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final Map<String, End> ends = new HashMap<>();
     private final Map<String, Check> checks = new HashMap<>();
 
-    GrowingFiles(DataFiles files) {
+    GrowingFiles(DataFileOptions files) {
         this.files = files;
     }
 

@@ -74,18 +74,6 @@ final class KnownRecords {
         link();
     }
 
-    /** Returns the hash of a key or a value. It is 0 for null. */
-    static long hash(byte @Nullable [] bytes) {
-        if (bytes == null) {
-            return 0;
-        }
-        ContentChecksum checksum = new ContentChecksum();
-        checksum.update(bytes, 0, bytes.length);
-        // CRCs are linear, so they are mixed before they are added up or choose a slot.
-        long mixed = (checksum.value() + bytes.length + 1) * 0x9E3779B97F4A7C15L;
-        return mixed ^ (mixed >>> Integer.SIZE);
-    }
-
     /** Returns the id of a record of the topic, or -1 if the source has not written it as an event. */
     static long idOf(SourceRecord record, WriterId writer) {
         String text = writer.restOfMark(record);
@@ -101,7 +89,7 @@ final class KnownRecords {
             int index = (int) ids.indexOf(id);
             if (index >= 0 && !found.get(index)) {
                 found.set(index);
-                hashes[index] = hash(record.value());
+                hashes[index] = ContentChecksum.hash(record.value());
                 rows[index] = fields.of(record);
                 sample = id == sampleId ? record.value() : sample;
                 missingCount--;

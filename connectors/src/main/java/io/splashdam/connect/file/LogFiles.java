@@ -81,18 +81,14 @@ public record LogFiles(
         return new LogFiles(path, format, charset, maxRecordBytes, rotationWaitMs, rotatedFiles, source);
     }
 
-    RecordSettings records() {
-        return new RecordSettings(format, charset, maxRecordBytes);
-    }
-
     @Override
     public Source open(Context context) throws IOException {
-        return new TailSource(this, context);
+        return new TailSource(options(), context);
     }
 
     @Override
     public Optional<String> repeats(Map<String, String> committed) throws IOException {
-        return TailSource.hasRepeats(this, committed)
+        return TailSource.hasRepeats(options(), committed)
                 ? Optional.of(
                         path + " was rewritten, so some of its records arrive twice. If it is a data file and not a"
                                 + " log, read it with type=files and mode=mirror (in Java: DataFiles.mirror)")
@@ -129,5 +125,10 @@ public record LogFiles(
             // Some offsets are properties of the log, not positions.
             return "";
         }
+    }
+
+    private LogOptions options() {
+        return new LogOptions(
+                path, new RecordSettings(format, charset, maxRecordBytes), rotationWaitMs, rotatedFiles, clock);
     }
 }

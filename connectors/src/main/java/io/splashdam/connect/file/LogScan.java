@@ -30,7 +30,7 @@ final class LogScan {
      */
     record PendingFile(String key, LogFile file, TextFile content, boolean isComplete) {}
 
-    private final LogFiles tail;
+    private final LogOptions tail;
 
     /** True if the last line needs no line end, because the source ends there. */
     private final boolean isOnce;
@@ -43,7 +43,7 @@ final class LogScan {
     private final List<String> warnings = new ArrayList<>();
     private boolean isRewritten;
 
-    LogScan(LogFiles tail, boolean isOnce, LogSnapshot snapshot, LogPositions committed, RotationTimers timers)
+    LogScan(LogOptions tail, boolean isOnce, LogSnapshot snapshot, LogPositions committed, RotationTimers timers)
             throws IOException {
         this.tail = tail;
         this.isOnce = isOnce;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * that the fingerprint covers.
  */
 final class LogSnapshot implements AutoCloseable {
-    private final LogFiles tail;
+    private final LogOptions tail;
     private final LogPositions positions;
     private final LogListing listing;
     private final @Nullable Fingerprint activeContent;
@@ -28,7 +28,7 @@ final class LogSnapshot implements AutoCloseable {
      *
      * @throws RetriableFailure if the log was rotated during the call
      */
-    LogSnapshot(LogFiles tail, LogPositions positions) throws IOException {
+    LogSnapshot(LogOptions tail, LogPositions positions) throws IOException {
         this.tail = tail;
         this.positions = positions;
         LogFile active = LogFile.at(tail.path().toAbsolutePath());

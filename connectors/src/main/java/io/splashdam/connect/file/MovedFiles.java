@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class MovedFiles {
     private static final int MAX_WATCHED_FILES = 200;
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final EventOffsets offsets;
 
-    MovedFiles(DataFiles files, EventOffsets offsets) {
+    MovedFiles(DataFileOptions files, EventOffsets offsets) {
         this.files = files;
         this.offsets = offsets;
     }

@@ -10,14 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a data file of Parquet. Its position has the checksum of the whole file, because its rows depend on its end. */
 final class ParquetFileReader implements DataFileReader {
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final DataFile file;
     private final FilePosition from;
     private final Content content;
     private final ParquetFile rows;
     private boolean isFinished;
 
-    private ParquetFileReader(DataFiles files, DataFile file, FilePosition from, Content content, ParquetFile rows) {
+    private ParquetFileReader(
+            DataFileOptions files, DataFile file, FilePosition from, Content content, ParquetFile rows) {
         this.files = files;
         this.file = file;
         this.from = from;
@@ -26,7 +27,7 @@ final class ParquetFileReader implements DataFileReader {
     }
 
     static @Nullable ParquetFileReader open(
-            DataFiles files, PathFields fields, DataFile file, FilePosition from, Supplier<String> marks)
+            DataFileOptions files, PathFields fields, DataFile file, FilePosition from, Supplier<String> marks)
             throws IOException {
         var rows = new ParquetFile(file.location(), fields, files.maxRecordBytes(), from.line());
         try {

@@ -18,7 +18,7 @@ record ReadingOutput(Reading reading, @Nullable Overlap overlap, SourceOutput ta
     @Override
     public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
         if (overlap != null) {
-            int index = overlap.matcher().take(KnownRecords.hash(record.value()));
+            int index = overlap.matcher().take(ContentChecksum.hash(record.value()));
             if (index != KnownRecords.NONE) {
                 reading.add(overlap.known().spanAt(index));
                 return true;
@@ -28,13 +28,13 @@ record ReadingOutput(Reading reading, @Nullable Overlap overlap, SourceOutput ta
             reading.onDelivered();
             return true;
         }
-        reading.add(Span.ofRejected(KnownRecords.hash(record.value())));
+        reading.add(Span.ofRejected(ContentChecksum.hash(record.value())));
         return false;
     }
 
     @Override
     public void reject(String sourcePartition, String place, byte[] bytes, String reason) {
-        long hash = KnownRecords.hash(bytes);
+        long hash = ContentChecksum.hash(bytes);
         // Damage has no bytes by which it could be recognized.
         if (overlap == null || bytes.length == 0 || overlap.matcher().rejected(hash) == KnownRecords.NONE) {
             target.reject(sourcePartition, place, bytes, reason);

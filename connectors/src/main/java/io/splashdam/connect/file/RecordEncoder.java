@@ -1,7 +1,6 @@
 package io.splashdam.connect.file;
 
-import io.splashdam.connect.file.FileSink.Folders;
-import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.connect.file.FileSinkOptions.Format;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
@@ -15,15 +14,15 @@ final class RecordEncoder {
     private static final List<String> FOLDER_COLUMNS = List.of("record_month", "record_date", "record_hour");
     private static final JsonLines JSON = new JsonLines(null);
 
-    private final FileSink sink;
+    private final FileSinkOptions sink;
 
-    RecordEncoder(FileSink sink) {
+    RecordEncoder(FileSinkOptions sink) {
         this.sink = sink;
     }
 
     /** Returns true if the open files need a {@link Conversion}. */
     boolean isConverted() {
-        return sink.format().hasColumns() || sink.folders() != Folders.NONE;
+        return sink.format().hasColumns() || sink.folders() != null;
     }
 
     /**
@@ -37,10 +36,10 @@ final class RecordEncoder {
                     "has no value, which a file cannot represent; to skip deletions, set behavior.on.null.values=ignore"
                             + Remedy.inJava("FileSink.skippingNullValues"));
         }
-        if (sink.folders() != Folders.NONE && record.timestampMs() == -1) {
+        if (sink.folders() != null && record.timestampMs() == -1) {
             throw new BadFormat("has no timestamp, which its folder requires");
         }
-        String folder = sink.folders().of(record.timestampMs(), sink.zone());
+        String folder = sink.folderOf(record.timestampMs());
         Columns after = before;
         if (sink.format().hasColumns()) {
             after = columnsWith(before, record, value, folder);

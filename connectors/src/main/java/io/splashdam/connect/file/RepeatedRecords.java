@@ -73,7 +73,7 @@ final class RepeatedRecords {
         if (value == null || value.length == 0) {
             return;
         }
-        int hash = (int) KnownRecords.hash(value);
+        int hash = (int) ContentChecksum.hash(value);
         isFound |= !former.isEmpty() && former.contains(hash);
         if (present.size() < MAX_SAMPLES || hash < present.last()) {
             present.add(hash);

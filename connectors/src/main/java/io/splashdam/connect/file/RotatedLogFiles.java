@@ -36,7 +36,7 @@ final class RotatedLogFiles {
     private final Set<Path> otherPaths = new LinkedHashSet<>();
     private final Map<Long, LogFile> found = new HashMap<>();
 
-    private RotatedLogFiles(LogFiles tail) {
+    private RotatedLogFiles(LogOptions tail) {
         this.path = tail.path().toAbsolutePath();
         this.globs = tail.rotatedFiles();
     }
@@ -46,7 +46,7 @@ final class RotatedLogFiles {
      *
      * @throws RetriableFailure if a file was renamed or deleted during the call
      */
-    static LogListing list(LogFiles tail, LogPositions positions) throws IOException {
+    static LogListing list(LogOptions tail, LogPositions positions) throws IOException {
         try {
             return new RotatedLogFiles(tail).list(positions);
         } catch (NoSuchFileException e) {

@@ -29,7 +29,7 @@ final class TableFileSource implements Source {
     /** Identifies a reading that need not be repeated, because it would find the same incomplete file. */
     private record Attempt(Kind kind, List<FileStamp> stamps) {}
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final FileWatch watch;
     private final TableOffsets offsets;
     private final TableComparison comparison;
@@ -40,7 +40,7 @@ final class TableFileSource implements Source {
     /** True until the topic has the rows that existed at the start, or the source has given up waiting for their writer. */
     private boolean isStarting = true;
 
-    TableFileSource(DataFiles files, Map<String, String> committed) throws IOException {
+    TableFileSource(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.watch = new FileWatch(files);
         this.offsets = new TableOffsets(files, committed);

@@ -38,7 +38,7 @@ final class TableOffsets {
     private static final String FIRST = "first";
     private static final String CHANGING = "changing";
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final String complete;
     private final SortedMap<String, FilePosition> positions = new TreeMap<>();
     private final Map<String, String> committed;
@@ -47,7 +47,7 @@ final class TableOffsets {
     private final FilesPlace place;
     private @Nullable String state;
 
-    TableOffsets(DataFiles files, Map<String, String> committed) throws IOException {
+    TableOffsets(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.complete = "complete " + RecordSettings.describe(files.format(), files.charset());
         this.committed = committed;

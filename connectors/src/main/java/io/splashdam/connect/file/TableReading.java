@@ -47,7 +47,7 @@ final class TableReading implements AutoCloseable {
         ABANDONED
     }
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final FileListing listing;
     private final SortedMap<String, FilePosition> present;
     private final Kind kind;
@@ -59,7 +59,7 @@ final class TableReading implements AutoCloseable {
     private boolean hasUnfinishedFile;
 
     TableReading(
-            DataFiles files,
+            DataFileOptions files,
             FileListing listing,
             SortedMap<String, FilePosition> present,
             Kind kind,

@@ -37,7 +37,7 @@ final class TailSource implements Source {
     /** If a file that is being followed has grown by this much since the last poll, its new lines are a load. */
     private static final long MIN_LOAD_BYTES = 64 << 10;
 
-    private final LogFiles tail;
+    private final LogOptions tail;
     private final boolean isOnce;
     private final String name;
     private final RotationTimers timers;
@@ -70,7 +70,7 @@ final class TailSource implements Source {
         }
     }
 
-    TailSource(LogFiles tail, SourceConnector.Context context) throws IOException {
+    TailSource(LogOptions tail, SourceConnector.Context context) throws IOException {
         this.tail = tail;
         this.isOnce = context.isOnce();
         this.name = tail.path().toString();
@@ -89,7 +89,7 @@ final class TailSource implements Source {
     }
 
     /** Returns true if records have been read twice, or if the next reading would repeat some. Changes nothing. */
-    static boolean hasRepeats(LogFiles tail, Map<String, String> committed) throws IOException {
+    static boolean hasRepeats(LogOptions tail, Map<String, String> committed) throws IOException {
         String name = tail.path().toString();
         LogPositions positions = LogPositions.parse(name, committed);
         if (positions.all().isEmpty() || positions.repeats().isFound()) {

@@ -21,7 +21,7 @@ final class TextFileReader implements DataFileReader {
     /** The brackets of an array are within this many bytes of the two ends of its file. */
     private static final int BRACKET_BYTES = 256;
 
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final DataFile file;
     private final FilePosition from;
     private final RecordReader reader;
@@ -30,7 +30,7 @@ final class TextFileReader implements DataFileReader {
     private boolean isFinished;
 
     private TextFileReader(
-            DataFiles files,
+            DataFileOptions files,
             DataFile file,
             FilePosition from,
             RecordReader reader,
@@ -45,7 +45,7 @@ final class TextFileReader implements DataFileReader {
     }
 
     static @Nullable TextFileReader open(
-            DataFiles files,
+            DataFileOptions files,
             PathFields fields,
             DataFile file,
             FilePosition from,
@@ -74,7 +74,7 @@ final class TextFileReader implements DataFileReader {
     }
 
     /** Returns the checksum of some content if the file still begins with the same lines, and otherwise null. */
-    static @Nullable ContentChecksum verify(TextFile text, Content content, DataFiles files) throws IOException {
+    static @Nullable ContentChecksum verify(TextFile text, Content content, DataFileOptions files) throws IOException {
         if (!text.isCompressed() && text.storedBytes() < content.length()) {
             return null;
         }

@@ -13,14 +13,15 @@ import java.util.function.Supplier;
 
 /** Reads a data file as one record. */
 final class WholeFileReader implements DataFileReader {
-    private final DataFiles files;
+    private final DataFileOptions files;
     private final DataFile file;
     private final boolean isComplete;
     private final Supplier<String> marks;
     private FilePosition position;
 
     /** @param isComplete false if the file may still grow. It is then not read */
-    WholeFileReader(DataFiles files, DataFile file, FilePosition from, boolean isComplete, Supplier<String> marks) {
+    WholeFileReader(
+            DataFileOptions files, DataFile file, FilePosition from, boolean isComplete, Supplier<String> marks) {
         this.files = files;
         this.file = file;
         this.position = from;

@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.storage.DiskLocation;
 import io.splashdam.broker.storage.Location;
-import io.splashdam.connect.file.FileSink.Format;
+import io.splashdam.connect.file.FileSinkOptions.Format;
 import io.splashdam.connect.format.Columns;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import java.io.IOException;

@@ -79,13 +79,9 @@ public final class AddedFields {
         return prefix;
     }
 
-    static List<String> namesOf(String object) throws IOException {
-        return fieldsOf(object).stream().map(Field::name).toList();
-    }
-
     private static List<Field> fieldsOf(String object) throws IOException {
         List<Field> fields = new ArrayList<>();
-        try (JsonParser parser = JsonValues.parserOf(object)) {
+        try (JsonParser parser = JsonTokens.parserOf(object)) {
             parser.nextToken();
             for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                 fields.add(new Field(name, (int) parser.currentTokenLocation().getCharOffset()));

@@ -3,18 +3,18 @@ package io.splashdam.connect.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.splashdam.connect.format.RecordFormat.BadFormat;
-import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.state.remedy.Remedy;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the names of the columns of a file, and their JSON. Converts a record of {@link CsvLines} without decoding it, if its fields are
+ * Holds the names of the columns of a file, and their JSON. Converts a record of {@code CsvLines} without decoding it, if its fields are
  * ASCII that JSON need not escape ("Connectors" in docs/internals/performance-notes.md). Immutable.
  */
 final class CsvColumns extends AbstractList<String> {
@@ -26,7 +26,7 @@ final class CsvColumns extends AbstractList<String> {
     private final @Nullable LocalNumbers numbers;
     private final BitSet numberColumns = new BitSet();
 
-    /** False if each record needs the general code of {@link CsvLines}. */
+    /** False if each record needs the general code of {@code CsvLines}. */
     private final boolean isPlain;
 
     /** What precedes each value, such as {@code ,"name":}. */
@@ -35,19 +35,26 @@ final class CsvColumns extends AbstractList<String> {
     /** The most that an object needs besides the texts of its fields. */
     private final int overheadBytes;
 
-    CsvColumns(List<String> names, CsvLines format) throws BadFormat {
+    /** Holds the settings of {@code CsvLines} that concern the columns. */
+    record Settings(
+            @Nullable String key,
+            List<String> nullTexts,
+            @Nullable Locale locale,
+            List<String> localeColumns) {}
+
+    <E extends Exception> CsvColumns(List<String> names, Settings format, Function<String, E> failure) throws E {
         String key = format.key();
         this.names = List.copyOf(names);
-        this.keyColumn = key == null ? -1 : Keys.columnOf(key, names);
+        this.keyColumn = key == null ? -1 : Keys.columnOf(key, names, failure);
         this.locale = format.locale();
         this.numbers = locale == null ? null : new LocalNumbers(locale);
         this.isPlain = (key == null || keyColumn >= 0)
                 && locale == null
                 && format.nullTexts().isEmpty();
         for (String name : format.localeColumns()) {
-            int column = Keys.columnOf(name, names);
+            int column = Keys.columnOf(name, names, failure);
             if (column < 0) {
-                throw new BadFormat("has no column " + name + ", which csv.locale.columns names; it has "
+                throw failure.apply("has no column " + name + ", which csv.locale.columns names; it has "
                         + String.join(", ", names));
             }
             numberColumns.set(column);
@@ -83,22 +90,24 @@ final class CsvColumns extends AbstractList<String> {
     }
 
     /** Returns the JSON number for a field of a column that {@link #hasNumbers}, and any other field as it is. */
-    @Nullable
-    String convert(int column, String field) throws BadFormat {
+    <E extends Exception> @Nullable String convert(int column, String field, Function<String, E> failure) throws E {
         if (numbers == null || !hasNumbers(column)) {
             return field;
         }
         String number = numbers.toJson(field);
         if (number == null && !field.isBlank()) {
-            throw new BadFormat(names.get(column) + " is \"" + field + "\", which is not a number of csv.locale="
+            throw failure.apply(names.get(column) + " is \"" + field + "\", which is not a number of csv.locale="
                     + locale + "; if it means null, add it to csv.nullstr" + Remedy.inJava("withNullTexts"));
         }
         return number;
     }
 
-    /** Returns null for any other record, including an invalid one. */
-    @Nullable
-    Parsed parse(byte[] record, char separator) {
+    /**
+     * Converts a plain record. Returns null for any other record, including an invalid one.
+     *
+     * @param result creates the result from the key and the value
+     */
+    <R> @Nullable R parse(byte[] record, char separator, BiFunction<byte @Nullable [], byte[], R> result) {
         if (!isPlain) {
             return null;
         }
@@ -124,7 +133,7 @@ final class CsvColumns extends AbstractList<String> {
             from = to + 1;
         }
         json[length] = '}';
-        return from == record.length + 1 ? new Parsed(key, Arrays.copyOf(json, length + 1)) : null;
+        return from == record.length + 1 ? result.apply(key, Arrays.copyOf(json, length + 1)) : null;
     }
 
     private static byte[] keyOf(byte[] record, int from, int to) {

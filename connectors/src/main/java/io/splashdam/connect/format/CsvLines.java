@@ -124,7 +124,7 @@ public record CsvLines(
 
     @Override
     public List<String> givenColumns() throws BadFormat {
-        return names.isEmpty() ? List.of() : new CsvColumns(unique(names), this);
+        return names.isEmpty() ? List.of() : prepare(unique(names));
     }
 
     /**
@@ -169,7 +169,7 @@ public record CsvLines(
 
     @Override
     public List<String> columns(byte[] header) throws BadFormat {
-        String text = StrictText.decodeUtf8(header);
+        String text = StrictText.decodeUtf8(header, BadFormat::new);
         if (text.equals("sep=" + separator)) {
             // Spreadsheets use this line to set the separator and don't display it.
             return List.of();
@@ -179,7 +179,11 @@ public record CsvLines(
         }
         List<String> found =
                 fields(text, new BitSet()).stream().map(CsvLines::orEmpty).toList();
-        return found.stream().allMatch(String::isBlank) ? List.of() : new CsvColumns(unique(found), this);
+        return found.stream().allMatch(String::isBlank) ? List.of() : prepare(unique(found));
+    }
+
+    CsvColumns prepare(List<String> columns) throws BadFormat {
+        return new CsvColumns(columns, new CsvColumns.Settings(key, nullTexts, locale, localeColumns), BadFormat::new);
     }
 
     /** Makes the column names unique, because the fields of a JSON object need different names. */
@@ -209,14 +213,14 @@ public record CsvLines(
         if (record.length == 0) {
             return null;
         }
-        CsvColumns prepared = columns instanceof CsvColumns known ? known : new CsvColumns(columns, this);
-        Parsed plain = prepared.parse(record, separator);
+        CsvColumns prepared = columns instanceof CsvColumns known ? known : prepare(columns);
+        Parsed plain = prepared.parse(record, separator, Parsed::new);
         return plain != null ? plain : parseAny(record, prepared);
     }
 
     Parsed parseAny(byte[] record, CsvColumns columns) throws BadFormat {
         BitSet quoted = new BitSet();
-        List<@Nullable String> fields = fields(StrictText.decodeUtf8(record), quoted);
+        List<@Nullable String> fields = fields(StrictText.decodeUtf8(record, BadFormat::new), quoted);
         if (fields.size() > columns.size() || (fields.size() < columns.size() && !hasNullPadding)) {
             throw wrongCount(fields.size(), columns.size());
         }
@@ -225,7 +229,8 @@ public record CsvLines(
         }
         for (int i = 0; i < fields.size(); i++) {
             String field = fields.get(i);
-            fields.set(i, field == null || nullTexts.contains(field) ? null : columns.convert(i, field));
+            fields.set(
+                    i, field == null || nullTexts.contains(field) ? null : columns.convert(i, field, BadFormat::new));
         }
         return new Parsed(keyOf(fields, quoted, columns), json(fields, columns));
     }

@@ -22,11 +22,11 @@ public final class JsonElements {
                 && bytes[from + 1] != 0;
     }
 
-    /** Implements {@link RecordFormat#end}. */
+    /** Implements {@code RecordFormat.end}. */
     static int end(byte[] bytes, int from, int to) {
         int start = isPlainLine(bytes, from, to) ? to : skip(" \t,[", bytes, from, to);
         if (start == to || bytes[start] != '{') {
-            return RecordFormat.lineEnd(bytes, from, to);
+            return LineEnds.next(bytes, from, to);
         }
         int end = objectEnd(bytes, start, to);
         if (end < 0) {
@@ -34,7 +34,7 @@ public final class JsonElements {
         }
         int comma = skip(" \t", bytes, end, to);
         int next = comma < to && bytes[comma] == ',' ? skip(" \t\r", bytes, comma + 1, to) : to;
-        return next < to && bytes[next] != '\n' ? comma : RecordFormat.lineEnd(bytes, end, to);
+        return next < to && bytes[next] != '\n' ? comma : LineEnds.next(bytes, end, to);
     }
 
     /** Returns true if the first bytes of a file begin an array of objects. */

@@ -2,9 +2,9 @@ package io.splashdam.connect.format;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.splashdam.connect.format.RecordFormat.BadFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +20,13 @@ final class JsonKeys {
      * @param text the whole input of the parser
      * @return null if the path is null, or leads to no value or to JSON's null
      */
-    static byte @Nullable [] find(JsonParser parser, String text, @Nullable String path) throws IOException, BadFormat {
+    static <E extends Exception> byte @Nullable [] find(
+            JsonParser parser, String text, @Nullable String path, Function<String, E> failure) throws IOException, E {
         byte[] key = null;
         int nameLength = 0;
         while (parser.nextValue() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
-            byte[] found = path == null ? null : inField(parser, text, name, path);
+            byte[] found = path == null ? null : inField(parser, text, name, path, failure);
             if (found != null && name.length() >= nameLength) {
                 key = found;
                 nameLength = name.length();
@@ -35,17 +36,19 @@ final class JsonKeys {
         return key;
     }
 
-    private static byte @Nullable [] inField(JsonParser parser, String text, String name, String path)
-            throws IOException, BadFormat {
+    private static <E extends Exception> byte @Nullable [] inField(
+            JsonParser parser, String text, String name, String path, Function<String, E> failure)
+            throws IOException, E {
         if (name.equals(path)) {
-            return keyAt(parser, text, name);
+            return keyAt(parser, text, name, failure);
         }
         boolean isOnPath =
                 parser.hasToken(JsonToken.START_OBJECT) && path.startsWith(".", name.length()) && path.startsWith(name);
-        return isOnPath ? find(parser, text, path.substring(name.length() + 1)) : null;
+        return isOnPath ? find(parser, text, path.substring(name.length() + 1), failure) : null;
     }
 
-    private static byte @Nullable [] keyAt(JsonParser parser, String text, String name) throws IOException, BadFormat {
+    private static <E extends Exception> byte @Nullable [] keyAt(
+            JsonParser parser, String text, String name, Function<String, E> failure) throws IOException, E {
         if (parser.currentToken().isStructStart()) {
             int from = (int) parser.currentLocation().getCharOffset() - 1;
             int to = (int) parser.skipChildren().currentLocation().getCharOffset();
@@ -53,7 +56,7 @@ final class JsonKeys {
         }
         byte[] bytes = parser.getText().getBytes(StandardCharsets.UTF_8);
         if (!new String(bytes, StandardCharsets.UTF_8).equals(parser.getText())) {
-            throw new BadFormat("the key " + name + " contains half of a surrogate pair, which UTF-8 cannot represent");
+            throw failure.apply("the key " + name + " contains half of a surrogate pair, which UTF-8 cannot represent");
         }
         if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
             return Keys.ofUnquoted(parser.getText()).getBytes(StandardCharsets.UTF_8);

@@ -42,7 +42,7 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
 
     @Override
     public @Nullable Parsed parse(byte[] record, List<String> columns) throws BadFormat {
-        String line = StrictText.decodeUtf8(record);
+        String line = StrictText.decodeUtf8(record, BadFormat::new);
         String text = quoteNonFinite(blankOutArray(line));
         if (text.isBlank()) {
             return null;
@@ -52,7 +52,7 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
                 JsonNode other = JSON.readTree(text);
                 throw new BadFormat("expected a JSON object, but found " + other.getNodeType());
             }
-            byte[] found = JsonKeys.find(parser, text, key);
+            byte[] found = JsonKeys.find(parser, text, key, BadFormat::new);
             if (text.startsWith(",", (int) parser.currentLocation().getCharOffset())) {
                 throw new BadFormat("has several values; write each object on its own line, or put them into an array");
             }
@@ -77,11 +77,11 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
     }
 
     private static byte[] keyInOtherSpelling(String object, String key) throws IOException, BadFormat {
-        List<String> names = AddedFields.namesOf(object);
-        int index = Keys.columnOf(key, names);
-        try (JsonParser parser = JsonValues.parserOf(object)) {
+        List<String> names = JsonTokens.namesOf(object);
+        int index = Keys.columnOf(key, names, BadFormat::new);
+        try (JsonParser parser = JsonTokens.parserOf(object)) {
             parser.nextToken();
-            byte[] found = index < 0 ? null : JsonKeys.find(parser, object, names.get(index));
+            byte[] found = index < 0 ? null : JsonKeys.find(parser, object, names.get(index), BadFormat::new);
             if (found == null) {
                 throw new BadFormat("has no field " + key + ", which is configured as the key");
             }

@@ -45,7 +45,7 @@ record JsonValue(JsonToken token, String text) {
 
     /** Returns the fields of an object in their order. */
     static Map<String, JsonValue> fieldsOf(byte[] object) throws BadFormat {
-        String json = StrictText.decodeUtf8(object);
+        String json = StrictText.decodeUtf8(object, BadFormat::new);
         Map<String, JsonValue> fields = new LinkedHashMap<>();
         try (JsonParser in = JSON.createParser(json)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {

@@ -1,6 +1,5 @@
 package io.splashdam.connect.format;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
@@ -21,11 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param added the fields that each value gets. The key may be one of them
  */
 public record JsonValues(@Nullable String key, AddedFields added) {
-    /** Otherwise the factory would keep the field names that clients have sent. */
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .build();
-
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /**
@@ -35,13 +29,13 @@ public record JsonValues(@Nullable String key, AddedFields added) {
      * @throws BadFormat with the place and the reason
      */
     public List<Parsed> parse(byte[] bytes, int maxRecords) throws BadFormat {
-        String decoded = StrictText.decodeUtf8(bytes);
+        String decoded = StrictText.decodeUtf8(bytes, BadFormat::new);
         String text = decoded.startsWith(BYTE_ORDER_MARK) ? decoded.substring(1) : decoded;
         if (text.isBlank()) {
             throw new BadFormat("expected JSON, but found nothing");
         }
         List<Parsed> records = new ArrayList<>();
-        try (JsonParser parser = parserOf(text)) {
+        try (JsonParser parser = JsonTokens.parserOf(text)) {
             while (records.size() < maxRecords && nextRecord(parser)) {
                 records.add(recordAt(parser, text, records.size() + 1));
             }
@@ -54,10 +48,6 @@ public record JsonValues(@Nullable String key, AddedFields added) {
             throw new BadFormat("record " + (records.size() + 1) + " exceeds a limit of the JSON parser: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
-    }
-
-    static JsonParser parserOf(String text) throws IOException {
-        return JSON.createParser(text.toCharArray());
     }
 
     /** Moves to the first token of the next record, past the brackets of an outermost array. Returns false at the end. */
@@ -76,7 +66,7 @@ public record JsonValues(@Nullable String key, AddedFields added) {
         int from = (int) parser.currentTokenLocation().getCharOffset();
         byte[] found = null;
         if (parser.hasToken(JsonToken.START_OBJECT)) {
-            found = JsonKeys.find(parser, text, key);
+            found = JsonKeys.find(parser, text, key, BadFormat::new);
         } else {
             parser.skipChildren().finishToken();
         }
@@ -92,9 +82,9 @@ public record JsonValues(@Nullable String key, AddedFields added) {
     }
 
     private byte @Nullable [] keyOf(String object) throws IOException, BadFormat {
-        try (JsonParser parser = parserOf(object)) {
+        try (JsonParser parser = JsonTokens.parserOf(object)) {
             parser.nextToken();
-            return JsonKeys.find(parser, object, key);
+            return JsonKeys.find(parser, object, key, BadFormat::new);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.splashdam.connect.format;
 
-import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.streams.serde.FieldNames;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Finds and converts keys as a reader does it with fields. Pure. */
@@ -14,7 +14,7 @@ final class Keys {
     private Keys() {}
 
     /** Returns the index of the column with a name, or else of the one that differs only in case and separators, or else -1. */
-    static int columnOf(String name, List<String> columns) throws BadFormat {
+    static <E extends Exception> int columnOf(String name, List<String> columns, Function<String, E> failure) throws E {
         if (columns.contains(name)) {
             return columns.indexOf(name);
         }
@@ -23,7 +23,7 @@ final class Keys {
                 .filter(column -> FieldNames.simplify(column).equals(wanted))
                 .toList();
         if (fitting.size() > 1) {
-            throw new BadFormat(name + " fits " + String.join(" and ", fitting) + "; use the exact name");
+            throw failure.apply(name + " fits " + String.join(" and ", fitting) + "; use the exact name");
         }
         return fitting.isEmpty() ? -1 : columns.indexOf(fitting.get(0));
     }

@@ -92,7 +92,7 @@ public final class PathFields {
 
     private Map<String, String> missingIn(String object) throws BadFormat {
         Map<String, String> missing = new LinkedHashMap<>(texts);
-        try (JsonParser parser = JsonValues.parserOf(object)) {
+        try (JsonParser parser = JsonTokens.parserOf(object)) {
             parser.nextToken();
             while (parser.nextValue() != JsonToken.END_OBJECT) {
                 String text = missing.remove(parser.currentName());

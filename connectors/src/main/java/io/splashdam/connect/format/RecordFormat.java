@@ -76,11 +76,6 @@ public non-sealed interface RecordFormat extends FileFormat {
 
     /** Returns the index after the next line feed, or -1 when there is none before {@code to}. */
     static int lineEnd(byte[] bytes, int from, int to) {
-        for (int i = from; i < to; i++) {
-            if (bytes[i] == '\n') {
-                return i + 1;
-            }
-        }
-        return -1;
+        return LineEnds.next(bytes, from, to);
     }
 }

@@ -1,6 +1,5 @@
 package io.splashdam.connect.format;
 
-import io.splashdam.connect.format.RecordFormat.BadFormat;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -8,6 +7,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 
 /** Decodes text strictly: invalid bytes are reported with their position instead of being replaced. */
 final class StrictText {
@@ -16,17 +16,18 @@ final class StrictText {
 
     private StrictText() {}
 
-    static String decodeUtf8(byte[] bytes) throws BadFormat {
-        return decode(bytes, StandardCharsets.UTF_8);
+    static <E extends Exception> String decodeUtf8(byte[] bytes, Function<String, E> failure) throws E {
+        return decode(bytes, StandardCharsets.UTF_8, failure);
     }
 
-    static String decode(byte[] bytes, Charset charset) throws BadFormat {
+    static <E extends Exception> String decode(byte[] bytes, Charset charset, Function<String, E> failure) throws E {
         // The String constructor is faster than a decoder (StrictTextBenchmark).
         String text = new String(bytes, charset);
-        return text.indexOf(REPLACEMENT) < 0 ? text : decodeStrictly(bytes, charset);
+        return text.indexOf(REPLACEMENT) < 0 ? text : decodeStrictly(bytes, charset, failure);
     }
 
-    private static String decodeStrictly(byte[] bytes, Charset charset) throws BadFormat {
+    private static <E extends Exception> String decodeStrictly(
+            byte[] bytes, Charset charset, Function<String, E> failure) throws E {
         CharsetDecoder decoder = charset.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
@@ -34,7 +35,7 @@ final class StrictText {
         CharBuffer out = CharBuffer.allocate((int) (bytes.length * (double) decoder.maxCharsPerByte()) + 1);
         CoderResult result = decoder.decode(in, out, true);
         if (result.isError()) {
-            throw new BadFormat("byte " + (in.position() + 1) + " of the record is not " + charset.name() + " (0x"
+            throw failure.apply("byte " + (in.position() + 1) + " of the record is not " + charset.name() + " (0x"
                     + Integer.toHexString(bytes[in.position()] & 0xff) + ")");
         }
         return out.flip().toString();

@@ -164,7 +164,9 @@ public record TextEncoding(@Nullable Charset charset, int markBytes, boolean end
 
     /** Converts the content of a record to UTF-8. */
     public byte[] toUtf8(byte[] record) throws BadFormat {
-        return charset == null ? record : StrictText.decode(record, charset).getBytes(StandardCharsets.UTF_8);
+        return charset == null
+                ? record
+                : StrictText.decode(record, charset, BadFormat::new).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns the length of a code unit in bytes: 1, 2 or 4. */

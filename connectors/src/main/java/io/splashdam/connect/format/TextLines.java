@@ -17,7 +17,7 @@ public record TextLines(boolean isUtf8) implements RecordFormat {
     @Override
     public @Nullable Parsed parse(byte[] record, List<String> columns) throws BadFormat {
         if (isUtf8) {
-            StrictText.decodeUtf8(record);
+            StrictText.decodeUtf8(record, BadFormat::new);
         }
         return new Parsed(null, record);
     }

@@ -71,12 +71,12 @@ public record HttpSink(
 
     @Override
     public Optional<List<String>> keyFields() {
-        return bulk != null && bulk.isKeyed() ? Optional.of(List.of()) : Optional.empty();
+        return bulk != null && bulk.operations().isKeyed() ? Optional.of(List.of()) : Optional.empty();
     }
 
     @Override
     public Sink open(Context context) throws IOException {
-        if (bulk != null && bulk.isKeyed()) {
+        if (bulk != null && bulk.operations().isKeyed()) {
             List<String> topics = context.partitions().stream()
                     .map(TopicPartition::topic)
                     .distinct()
@@ -87,7 +87,7 @@ public record HttpSink(
                         + " index for each topic, or set key.ignore=true");
             }
         }
-        return new HttpSinkWriter(this);
+        return new HttpSinkWriter(options());
     }
 
     @Override
@@ -112,5 +112,16 @@ public record HttpSink(
     @Override
     public String system() {
         return "http " + target.url().getHost();
+    }
+
+    private HttpSinkOptions options() {
+        HttpSinkOptions.Format content = switch (format) {
+            case SINGLE -> HttpSinkOptions.Format.SINGLE;
+            case LINES -> HttpSinkOptions.Format.LINES;
+            case BULK -> HttpSinkOptions.Format.BULK;
+        };
+        var server =
+                new HttpSinkOptions.Target(target.url(), target.headers(), target.isCompressed(), target.timeoutMs());
+        return new HttpSinkOptions(server, content, bulk == null ? null : bulk.operations(), clock);
     }
 }

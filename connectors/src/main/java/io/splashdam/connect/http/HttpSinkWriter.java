@@ -1,7 +1,7 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.http.HttpSink.Format;
+import io.splashdam.connect.http.HttpSinkOptions.Format;
 import io.splashdam.connect.http.RequestSender.Response;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RetriableFailure;
@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * that were written after it are sent again, in order, so that the last record of each key is always written last.
  */
 final class HttpSinkWriter implements Sink {
-    private final HttpSink sink;
-    private final @Nullable BulkIndex bulk;
+    private final HttpSinkOptions sink;
+    private final @Nullable BulkOperations bulk;
     private final RequestSender requestSender;
 
-    HttpSinkWriter(HttpSink sink) {
+    HttpSinkWriter(HttpSinkOptions sink) {
         this.sink = sink;
         this.bulk = sink.bulk();
         this.requestSender = new RequestSender(sink.target(), sink.clock());
@@ -123,7 +123,7 @@ final class HttpSinkWriter implements Sink {
         }
     }
 
-    private void read(BulkIndex index, List<SinkRecord> records, Response response, WriteProgress progress)
+    private void read(BulkOperations index, List<SinkRecord> records, Response response, WriteProgress progress)
             throws IOException {
         List<BulkResponse.Item> items =
                 BulkResponse.read(records.stream().map(index::operation).toList(), response.body());

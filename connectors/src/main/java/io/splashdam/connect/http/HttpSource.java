@@ -87,7 +87,12 @@ public abstract sealed class HttpSource implements SourceConnector {
      * @throws IllegalArgumentException if the secret is null, blank or malformed
      */
     public HttpSource withSignature(Signature scheme, @Nullable String secret) {
-        return new Receiving(key, headers, token, new SignatureCheck(scheme, secret));
+        SignatureCheck.Scheme checked = switch (scheme) {
+            case GITHUB -> SignatureCheck.Scheme.GITHUB;
+            case STRIPE -> SignatureCheck.Scheme.STRIPE;
+            case STANDARD -> SignatureCheck.Scheme.STANDARD;
+        };
+        return new Receiving(key, headers, token, new SignatureCheck(checked, secret));
     }
 
     /** Returns the field or path that becomes the key, or null if the records have no keys. */

@@ -18,11 +18,11 @@ import java.util.zip.GZIPOutputStream;
 final class RequestSender {
     private static final String GZIP = "gzip";
 
-    private final HttpTarget target;
+    private final HttpSinkOptions.Target target;
     private final InstantSource clock;
     private final HttpSender client = new HttpSender(null);
 
-    RequestSender(HttpTarget target, InstantSource clock) {
+    RequestSender(HttpSinkOptions.Target target, InstantSource clock) {
         this.target = target;
         this.clock = clock;
     }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.access.HttpGuard;
-import io.splashdam.connect.http.HttpSource.Signature;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -33,8 +32,15 @@ final class SignatureCheck {
     private static final String ALGORITHM = "HmacSHA256";
     private static final String SECRET_PREFIX = "whsec_";
 
-    private final Signature scheme;
+    private final Scheme scheme;
     private final SecretKeySpec key;
+
+    /** Specifies how a sender signs its requests. */
+    enum Scheme {
+        GITHUB,
+        STRIPE,
+        STANDARD
+    }
 
     /**
      * Holds what the headers of a request say.
@@ -45,14 +51,14 @@ final class SignatureCheck {
      */
     private record Claim(String prefix, @Nullable String time, List<String> signatures) {}
 
-    /** See {@link HttpSource#withSignature}. */
-    SignatureCheck(Signature scheme, @Nullable String secret) {
+    /** See {@code HttpSource.withSignature}. */
+    SignatureCheck(Scheme scheme, @Nullable String secret) {
         if (secret == null || secret.isBlank()) {
             throw new IllegalArgumentException("secret is empty; expected the signing secret of the webhook");
         }
         this.scheme = scheme;
         this.key = new SecretKeySpec(
-                scheme == Signature.STANDARD
+                scheme == Scheme.STANDARD
                         ? standardKey(secret.strip())
                         : secret.strip().getBytes(UTF_8),
                 ALGORITHM);
@@ -126,7 +132,7 @@ final class SignatureCheck {
     /** The time of the comparison does not depend on the expected signature. */
     private boolean isSigned(Claim claim, byte[] body) {
         byte[] hmac = hmac(claim.prefix(), body);
-        String expected = scheme == Signature.STANDARD
+        String expected = scheme == Scheme.STANDARD
                 ? Base64.getEncoder().encodeToString(hmac)
                 : HexFormat.of().formatHex(hmac);
         return claim.signatures().stream()

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes each batch of records in one transaction, and creates the table and its columns. Owned by the thread of the connector's task. */
 final class BatchWriter {
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final SinkSession session;
     private final Connection connection;
     private final Listener listener;
@@ -37,7 +37,7 @@ final class BatchWriter {
         void beforeRows(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException;
     }
 
-    BatchWriter(JdbcSink sink, SinkSession session, Listener listener) throws IOException, SQLException {
+    BatchWriter(JdbcSinkOptions sink, SinkSession session, Listener listener) throws IOException, SQLException {
         this.sink = sink;
         this.session = session;
         this.connection = session.connection();

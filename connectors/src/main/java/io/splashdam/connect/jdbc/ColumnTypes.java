@@ -4,6 +4,8 @@ import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.internal.row.JsonRow.Literal;
 import io.splashdam.pipeline.internal.row.JsonRow.Nested;
+import java.io.IOException;
+import java.sql.Types;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -114,5 +116,20 @@ final class ColumnTypes {
             case SQLITE -> type.equals(NUMBER) ? "NUMERIC" : text;
             default -> "NUMERIC";
         };
+    }
+
+    /**
+     * Checks that the type of a column can be converted to text and back.
+     *
+     * @throws IOException with one line if it cannot
+     */
+    static void checkType(DatabaseTable databaseTable, DatabaseColumn databaseColumn) throws IOException {
+        boolean isWithoutText = databaseColumn.type() == Types.ARRAY
+                || databaseColumn.type() == Types.JAVA_OBJECT
+                || databaseColumn.typeName().startsWith("row(");
+        if (databaseTable.dialect() == Dialect.H2 && isWithoutText) {
+            throw new IOException(databaseTable.name() + ": the type " + databaseColumn.typeName() + " of the column "
+                    + databaseColumn.name() + " cannot be converted to JSON and back; exclude the column");
+        }
     }
 }

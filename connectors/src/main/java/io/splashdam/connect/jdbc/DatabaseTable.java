@@ -34,12 +34,13 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
      *
      * @throws IOException with one line if there is none
      */
-    static DatabaseTable find(Database database, Connection connection, String name) throws IOException, SQLException {
+    static DatabaseTable find(DatabaseClient database, Connection connection, String name)
+            throws IOException, SQLException {
         return Objects.requireNonNull(find(database, connection, name, false));
     }
 
     /** Finds a table. If it is optional, returns null if the database reports that it does not exist. */
-    static @Nullable DatabaseTable find(Database database, Connection connection, String name, boolean isOptional)
+    static @Nullable DatabaseTable find(DatabaseClient database, Connection connection, String name, boolean isOptional)
             throws IOException, SQLException {
         String quote = connection.getMetaData().getIdentifierQuoteString().strip();
         boolean isPlain = !name.startsWith("(") && !quote.isEmpty() && !name.contains(quote);

@@ -21,7 +21,7 @@ final class DebeziumPlaceholder {
     /** The forms for texts, bytes and {@code hstore}, and for arrays of texts, bytes, whole numbers and UUIDs. */
     private static final Set<String> FORMS = Set.of(
             TEXT,
-            SinkColumn.HEX_PREFIX + HEX,
+            BinaryText.HEX_PREFIX + HEX,
             "{\"" + TEXT + "\":\"" + TEXT + "\"}",
             "[\"" + TEXT + "\"]",
             "[\"\\\\x" + HEX + "\"]",

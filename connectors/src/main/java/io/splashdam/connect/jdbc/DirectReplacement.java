@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DirectReplacement implements ReplacingSink, RowSink {
     private final TableReplacement replacement;
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final SinkSession session;
     private SinkTable table;
 

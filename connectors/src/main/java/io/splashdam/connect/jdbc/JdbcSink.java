@@ -115,61 +115,44 @@ public record JdbcSink(
                 database, table, columns, keyColumns, usesRecordKey, offsetTable, createsTable, addsColumns, true);
     }
 
-    JdbcSink withTable(String other) {
-        return withTarget(database, other, offsetTable);
-    }
-
-    JdbcSink withTarget(Database otherDatabase, String otherTable, String otherOffsetTable) {
-        return new JdbcSink(
-                otherDatabase,
-                otherTable,
-                columns,
-                keyColumns,
-                usesRecordKey,
-                otherOffsetTable,
-                createsTable,
-                addsColumns,
-                ownsTable);
-    }
-
     @Override
     public String fingerprint() {
-        return system() + " of " + database.name() + ", columns=" + columns + ", key.columns=" + keyColumns
+        return system() + " of " + database.client().name() + ", columns=" + columns + ", key.columns=" + keyColumns
                 + ", pk.mode=" + (usesRecordKey ? "record_key" : "record_value");
     }
 
     @Override
     public Replacement replacement(Replacement.Request request) throws IOException {
-        return TableOwnership.check(this, request);
+        return TableOwnership.check(options(), request);
     }
 
     @Override
     public Optional<String> owner(String pipeline) throws IOException {
-        return new TableLog(this, pipeline).find();
+        return new TableLog(options(), pipeline).find();
     }
 
     @Override
     public void setOwner(String pipeline, String log) throws IOException {
-        new TableLog(this, pipeline).set(log);
+        new TableLog(options(), pipeline).set(log);
     }
 
     @Override
     public ScratchTarget scratchTarget(String id, Path directory) {
         return database.url().startsWith(SqliteFile.PREFIX)
-                ? new ScratchFile(this, directory)
-                : new ScratchTable(this, id);
+                ? new ScratchFile(options(), directory, JdbcSink::of)
+                : new ScratchTable(options(), id, JdbcSink::of);
     }
 
     @Override
     public Sink open(Context context) throws IOException {
-        return JdbcSinkWriter.open(this, context);
+        return JdbcSinkWriter.open(options(), context);
     }
 
     @Override
     public ReplacingSink openReplacement(
             Context context, Replacement.Request request, Map<TopicPartition, OffsetRanges> withdrawn)
             throws IOException {
-        return TableReplacement.open(this, request, context);
+        return TableReplacement.open(options(), request, context);
     }
 
     @Override
@@ -182,17 +165,44 @@ public record JdbcSink(
         if (!keyColumns.isEmpty()) {
             return Optional.of(usesRecordKey ? List.of() : keyColumns);
         }
-        try (Connection connection = database.connect()) {
-            return Optional.ofNullable(SinkTable.find(this, connection))
+        try (Connection connection = database.client().connect()) {
+            return Optional.ofNullable(SinkTable.find(options(), connection))
                     .filter(SinkTable::isIdempotent)
                     .map(SinkTable::keyFields);
         } catch (SQLException e) {
-            throw SqlFailure.of(database, "reading the primary key of table " + table, e);
+            throw SqlFailure.of(database.client(), "reading the primary key of table " + table, e);
         }
     }
 
     @Override
     public String system() {
         return "table " + table;
+    }
+
+    private JdbcSinkOptions options() {
+        return new JdbcSinkOptions(
+                database.client(),
+                table,
+                columns,
+                keyColumns,
+                usesRecordKey,
+                offsetTable,
+                createsTable,
+                addsColumns,
+                ownsTable);
+    }
+
+    private static JdbcSink of(JdbcSinkOptions options) {
+        DatabaseClient client = options.database();
+        return new JdbcSink(
+                new Database(client.url(), client.properties(), client.timeoutMs()),
+                options.table(),
+                options.columns(),
+                options.keyColumns(),
+                options.usesRecordKey(),
+                options.offsetTable(),
+                options.createsTable(),
+                options.addsColumns(),
+                options.ownsTable());
     }
 }

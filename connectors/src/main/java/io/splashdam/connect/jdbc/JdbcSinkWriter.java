@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class JdbcSinkWriter implements RowSink {
     private static final Logger log = LoggerFactory.getLogger(JdbcSinkWriter.class);
 
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final String id;
     private final SinkSession session;
     private final SinkOffsets offsets;
@@ -30,7 +30,7 @@ final class JdbcSinkWriter implements RowSink {
     /** The marker of the table that the sink writes or is creating. */
     private String marker = TableCatalog.NO_MARKER;
 
-    private JdbcSinkWriter(JdbcSink sink, String id, SinkSession session) throws IOException, SQLException {
+    private JdbcSinkWriter(JdbcSinkOptions sink, String id, SinkSession session) throws IOException, SQLException {
         this.sink = sink;
         this.id = id;
         this.session = session;
@@ -39,7 +39,7 @@ final class JdbcSinkWriter implements RowSink {
         this.rows = new BatchWriter(sink, session, new Progress());
     }
 
-    static JdbcSinkWriter open(JdbcSink sink, SinkConnector.Context context) throws IOException {
+    static JdbcSinkWriter open(JdbcSinkOptions sink, SinkConnector.Context context) throws IOException {
         SinkSession session = new SinkSession(sink.database());
         return sink.database().openTable(session.connection(), sink.table(), () -> {
             JdbcSinkWriter writer = new JdbcSinkWriter(sink, context.id(), session);

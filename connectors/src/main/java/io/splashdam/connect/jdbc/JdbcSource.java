@@ -77,7 +77,7 @@ public record JdbcSource(
             }
         }
         JdbcPosition position = JdbcPosition.parse(committed.get(table), timestamp != null);
-        return JdbcSourceReader.open(this, position, new WriterId(committed));
+        return JdbcSourceReader.open(options(), position, new WriterId(committed));
     }
 
     /** Returns no findings. Does not connect to the database. */
@@ -106,7 +106,7 @@ public record JdbcSource(
 
     @Override
     public String fingerprint() {
-        return "new rows of " + table + " in " + database.nameWithoutHost() + ", incrementing=" + incrementing
+        return "new rows of " + table + " in " + database.client().nameWithoutHost() + ", incrementing=" + incrementing
                 + (timestamp == null ? "" : ", timestamp=" + timestamp)
                 + (timeZone == null ? "" : ", db.timezone=" + timeZone.getId());
     }
@@ -114,5 +114,9 @@ public record JdbcSource(
     @Override
     public String system() {
         return "table " + table;
+    }
+
+    private JdbcSourceOptions options() {
+        return new JdbcSourceOptions(database.client(), table, incrementing, timestamp, timeZone, delay, maxRows);
     }
 }

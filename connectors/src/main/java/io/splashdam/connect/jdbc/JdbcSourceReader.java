@@ -27,7 +27,7 @@ final class JdbcSourceReader implements Source {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,18}");
     private static final int MAX_COUNT_SECONDS = 10;
 
-    private final JdbcSource source;
+    private final JdbcSourceOptions source;
     private final Connection connection;
     private final DatabaseTable databaseTable;
     private final SourceColumn id;
@@ -37,7 +37,8 @@ final class JdbcSourceReader implements Source {
     private final @Nullable OpenInserts openInserts;
     private @Nullable JdbcPosition position;
 
-    private JdbcSourceReader(JdbcSource source, Connection connection, @Nullable JdbcPosition position, WriterId writer)
+    private JdbcSourceReader(
+            JdbcSourceOptions source, Connection connection, @Nullable JdbcPosition position, WriterId writer)
             throws IOException, SQLException {
         this.source = source;
         this.connection = connection;
@@ -58,7 +59,7 @@ final class JdbcSourceReader implements Source {
         }
     }
 
-    static JdbcSourceReader open(JdbcSource source, @Nullable JdbcPosition position, WriterId writer)
+    static JdbcSourceReader open(JdbcSourceOptions source, @Nullable JdbcPosition position, WriterId writer)
             throws IOException {
         Connection connection = source.database().connectForText();
         return source.database().openTable(connection, source.table(), () -> {

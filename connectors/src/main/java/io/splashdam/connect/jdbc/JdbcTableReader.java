@@ -33,7 +33,7 @@ final class JdbcTableReader implements Source {
 
     private static final int FETCH_ROWS = 1000;
 
-    private final JdbcTableSource source;
+    private final JdbcTableOptions source;
 
     /** A table that is only looked up keeps its rows while it is empty, as between a TRUNCATE and the next import. */
     private final boolean isLookup;
@@ -54,7 +54,7 @@ final class JdbcTableReader implements Source {
     private long finishedMs;
 
     private JdbcTableReader(
-            JdbcTableSource source,
+            JdbcTableOptions source,
             boolean isLookup,
             Connection connection,
             TableComparison comparison,
@@ -92,7 +92,7 @@ final class JdbcTableReader implements Source {
         }
     }
 
-    static JdbcTableReader open(JdbcTableSource source, boolean isLookup, TableComparison comparison, WriterId writer)
+    static JdbcTableReader open(JdbcTableOptions source, boolean isLookup, TableComparison comparison, WriterId writer)
             throws IOException {
         Connection connection = source.database().connectForText();
         return source.database()

@@ -71,12 +71,13 @@ public record JdbcTableSource(
                 throw JdbcPosition.ofAnotherMode(offset.getValue());
             }
         }
-        return JdbcTableReader.open(this, context.isTable(), new TableComparison(committed), new WriterId(committed));
+        return JdbcTableReader.open(
+                options(), context.isTable(), new TableComparison(committed), new WriterId(committed));
     }
 
     @Override
     public String fingerprint() {
-        return "all rows of " + table + " in " + database.nameWithoutHost()
+        return "all rows of " + table + " in " + database.client().nameWithoutHost()
                 + (keyColumns.isEmpty() ? "" : ", key=" + String.join(",", keyColumns));
     }
 
@@ -109,5 +110,9 @@ public record JdbcTableSource(
     @Override
     public String system() {
         return "table " + table;
+    }
+
+    private JdbcTableOptions options() {
+        return new JdbcTableOptions(database.client(), table, keyColumns, refresh, maxRows, clock);
     }
 }

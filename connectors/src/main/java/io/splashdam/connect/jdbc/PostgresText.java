@@ -77,7 +77,7 @@ final class PostgresText {
 
     /** With {@code include.unknown.datatypes}, Debezium passes on the text of a type as bytes. */
     private static String textOfUnknownType(SinkColumn column, Object hex) throws BadRowException {
-        byte[] bytes = SinkColumn.bytes(hex);
+        byte[] bytes = BinaryText.bytes(hex);
         String text = new String(bytes, UTF_8);
         if (!Arrays.equals(text.getBytes(UTF_8), bytes)) {
             throw column.mismatch(hex, "these bytes are not a text; use a column of the type bytea");
@@ -124,7 +124,7 @@ final class PostgresText {
                         : value.equals("NEGATIVE_INFINITY") ? "-Infinity" : value;
             }
             case "bit", "varbit" -> {
-                if (SinkColumn.isHex(value)) {
+                if (BinaryText.isHex(value)) {
                     throw column.mismatch(
                             value,
                             "the number of bits is unknown; read this table with the source jdbc instead of Debezium");
@@ -183,7 +183,7 @@ final class PostgresText {
 
     /** Returns the points of a line string, or the corners of a polygon, in Well-Known Binary. Returns none for anything else. */
     private static List<String> points(@Nullable Object hex) {
-        ByteBuffer wkb = ByteBuffer.wrap(hex != null && SinkColumn.isHex(hex) ? SinkColumn.bytes(hex) : new byte[0]);
+        ByteBuffer wkb = ByteBuffer.wrap(hex != null && BinaryText.isHex(hex) ? BinaryText.bytes(hex) : new byte[0]);
         List<String> points = new ArrayList<>();
         if (wkb.remaining() > 16) {
             int kind = wkb.order(wkb.get() == 0 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN)

@@ -15,11 +15,11 @@ final class Predecessors {
     private static final Logger log = LoggerFactory.getLogger(Predecessors.class);
     private static final int MAX_WAIT_SECONDS = 15;
 
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final String id;
     private final SinkSession session;
 
-    Predecessors(JdbcSink sink, String id, SinkSession session) {
+    Predecessors(JdbcSinkOptions sink, String id, SinkSession session) {
         this.sink = sink;
         this.id = id;
         this.session = session;

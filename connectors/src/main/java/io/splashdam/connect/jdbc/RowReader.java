@@ -37,7 +37,7 @@ final class RowReader {
         this.databaseTable = databaseTable;
         int lastIndex = databaseTable.columns().size();
         for (DatabaseColumn databaseColumn : databaseTable.columns()) {
-            SourceColumn.checkType(databaseTable, databaseColumn);
+            ColumnTypes.checkType(databaseTable, databaseColumn);
             positions.put(databaseColumn, columns.size());
             SourceColumn column = new SourceColumn(databaseColumn, databaseTable.dialect());
             String expression = column.expression();

@@ -1,36 +1,40 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.connector.ScratchTarget;
+import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Gives a load an empty copy of a sink's table in a temporary file of SQLite (ADR 209). The real file is only read. Sinks that
  * share a real file also share the temporary one. Owned by the thread of the command.
  */
 final class ScratchFile implements ScratchTarget {
-    private final JdbcSink real;
-    private final JdbcSink scratch;
+    private final JdbcSinkOptions real;
+    private final JdbcSinkOptions scratch;
+    private final SinkConnector connector;
 
-    ScratchFile(JdbcSink real, Path directory) {
-        Database database = real.database();
+    ScratchFile(JdbcSinkOptions real, Path directory, Function<JdbcSinkOptions, SinkConnector> connectors) {
+        DatabaseClient database = real.database();
         Path file = directory.resolve(TableName.hash(database.toString()) + ".db");
         String parameters = database.url().replaceFirst("^[^?]*", "");
         Map<String, String> properties = new HashMap<>(database.properties());
         // The tables that foreign keys reference are not copied.
         properties.put("foreign_keys", "false");
-        var temporary = new Database(SqliteFile.PREFIX + file + parameters, properties, database.timeoutMs());
+        var temporary = new DatabaseClient(SqliteFile.PREFIX + file + parameters, properties, database.timeoutMs());
         this.real = real;
         this.scratch = real.withTarget(temporary, real.table(), real.offsetTable());
+        this.connector = connectors.apply(scratch);
     }
 
     @Override
-    public JdbcSink connector() {
-        return scratch;
+    public SinkConnector connector() {
+        return connector;
     }
 
     @Override

@@ -1,33 +1,37 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.pipeline.connector.ScratchTarget;
+import io.splashdam.pipeline.connector.SinkConnector;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Gives a load an empty copy of a sink's table in the same schema, and a table of offsets of its own (ADR 209). Neither table
  * refers to a real object, so a killed load leaves nothing that affects real runs. Owned by the thread of the command.
  */
 final class ScratchTable implements ScratchTarget {
-    private final JdbcSink real;
-    private final JdbcSink scratch;
+    private final JdbcSinkOptions real;
+    private final JdbcSinkOptions scratch;
+    private final SinkConnector connector;
     private final String nameInSchema;
 
     /** The names depend only on the id of the sink, so that the next load finds the tables of a killed one. */
-    ScratchTable(JdbcSink real, String id) {
+    ScratchTable(JdbcSinkOptions real, String id, Function<JdbcSinkOptions, SinkConnector> connectors) {
         this.real = real;
         this.nameInSchema = "splashdam_perf_" + TableName.hash(id);
         this.scratch = real.withTarget(
                 real.database(),
                 TableName.parse(real.table()).schema() + nameInSchema,
                 TableName.parse(real.offsetTable()).schema() + nameInSchema + "_offsets");
+        this.connector = connectors.apply(scratch);
     }
 
     @Override
-    public JdbcSink connector() {
-        return scratch;
+    public SinkConnector connector() {
+        return connector;
     }
 
     @Override

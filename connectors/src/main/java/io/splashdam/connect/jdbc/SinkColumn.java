@@ -11,7 +11,6 @@ import java.math.MathContext;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Types;
-import java.util.HexFormat;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +20,6 @@ import org.jspecify.annotations.Nullable;
  * bound as text, which the database converts without loss.
  */
 record SinkColumn(DatabaseColumn column, Dialect dialect) {
-    /** Prefix of binary data in text form, as in PostgreSQL. Two hexadecimal digits per byte follow. */
-    static final String HEX_PREFIX = "\\x";
-
-    private static final Pattern HEX = Pattern.compile("\\\\x([0-9a-fA-F]{2})*+");
-
     private static final Pattern UTC_TIME = Pattern.compile("^(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+)Z$");
     private static final Pattern INTEGER_TYPE = Pattern.compile("(tiny|small|medium|big)?int(eger|\\d)?( unsigned)?");
 
@@ -82,7 +76,7 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
      */
     static SinkColumn of(DatabaseTable databaseTable, String name) throws IOException {
         DatabaseColumn databaseColumn = databaseTable.column(name);
-        SourceColumn.checkType(databaseTable, databaseColumn);
+        ColumnTypes.checkType(databaseTable, databaseColumn);
         return new SinkColumn(databaseColumn, databaseTable.dialect());
     }
 
@@ -173,7 +167,7 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
         if (isExact && isNumber && !asksForRounding) {
             return exactlyForSqlite(text);
         }
-        if ((value instanceof JsonRow.Literal || !isSqliteBlob(column)) && !isKeptBySqlite(text)) {
+        if ((value instanceof JsonRow.Literal || !BinaryText.isSqliteBlob(column)) && !isKeptBySqlite(text)) {
             throw mismatch(value, ROUNDED_BY_SQLITE);
         }
         return value;
@@ -214,7 +208,7 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     }
 
     void checkBytes(Object value) throws BadRowException {
-        if (!isHex(value) && !value.equals("")) {
+        if (!BinaryText.isHex(value) && !value.equals("")) {
             throw mismatch(
                     value,
                     "it could be text or Base64; write hexadecimal digits after \\x, or bytes with a schema."
@@ -264,8 +258,8 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             // MySQL would store the characters of a text.
             statement.setBigDecimal(
                     index, new BigDecimal(new BigInteger(value.toString(), value instanceof String ? 2 : 10)));
-        } else if (column.isBinary() && isHex(value)) {
-            statement.setBytes(index, bytes(value));
+        } else if (column.isBinary() && BinaryText.isHex(value)) {
+            statement.setBytes(index, BinaryText.bytes(value));
         } else if (value instanceof JsonRow.Literal literal && literal.isBoolean() && !isText()) {
             statement.setBoolean(index, literal.text().equals("true"));
         } else {
@@ -294,8 +288,8 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
         String text = value.toString();
         if (value instanceof JsonRow.Literal && !isText()) {
             bindLiteralToSqlite(statement, index, text);
-        } else if (isSqliteBlob(column) && isHex(value)) {
-            statement.setBytes(index, bytes(value));
+        } else if (BinaryText.isSqliteBlob(column) && BinaryText.isHex(value)) {
+            statement.setBytes(index, BinaryText.bytes(value));
         } else {
             statement.setString(index, text);
         }
@@ -317,17 +311,5 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     private boolean isText() {
         String type = column.typeName();
         return !type.contains("int") && (type.contains("char") || type.contains("clob") || type.contains("text"));
-    }
-
-    static boolean isSqliteBlob(DatabaseColumn databaseColumn) {
-        return databaseColumn.typeName().isEmpty() || databaseColumn.typeName().contains("blob");
-    }
-
-    static boolean isHex(Object value) {
-        return value instanceof String text && HEX.matcher(text).matches();
-    }
-
-    static byte[] bytes(Object hex) {
-        return HexFormat.of().parseHex(hex.toString().substring(HEX_PREFIX.length()));
     }
 }

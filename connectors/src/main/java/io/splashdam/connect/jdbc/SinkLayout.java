@@ -20,7 +20,8 @@ record SinkLayout(List<String> fields, List<SinkColumn> columns, List<Integer> k
      *
      * @throws IOException with one line if a column does not exist, or cannot be written
      */
-    static SinkLayout of(JdbcSink sink, DatabaseTable table, Connection connection) throws IOException, SQLException {
+    static SinkLayout of(JdbcSinkOptions sink, DatabaseTable table, Connection connection)
+            throws IOException, SQLException {
         boolean isFromTable = sink.columns().isEmpty();
         List<String> fields =
                 isFromTable ? table.columns().stream().map(DatabaseColumn::name).toList() : sink.columns();

@@ -19,7 +19,7 @@ final class SinkOffsets {
             " WHERE connector = ? AND topic = ? AND topic_id <> ? AND next_offset >= 0";
     static final String OF_PARTITION = " WHERE connector = ? AND topic = ? AND part = ?";
 
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final String id;
     private final SinkSession session;
     private final Map<TopicPartition, Long> epochs = new HashMap<>();
@@ -30,7 +30,7 @@ final class SinkOffsets {
      *
      * @param id identifies the connector
      */
-    SinkOffsets(JdbcSink sink, String id, SinkSession session) {
+    SinkOffsets(JdbcSinkOptions sink, String id, SinkSession session) {
         this.sink = sink;
         this.id = id;
         this.session = session;

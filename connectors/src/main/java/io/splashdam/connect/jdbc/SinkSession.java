@@ -13,7 +13,7 @@ import java.util.concurrent.locks.Lock;
 
 /** Runs the statements of a sink on its connection. Owned by the thread that has opened it. */
 final class SinkSession implements AutoCloseable {
-    private final Database database;
+    private final DatabaseClient database;
     private final Connection connection;
     private final Lock writeLock;
     private boolean holdsLock;
@@ -23,11 +23,11 @@ final class SinkSession implements AutoCloseable {
         void run() throws IOException, SQLException, E;
     }
 
-    SinkSession(Database database) throws IOException {
+    SinkSession(DatabaseClient database) throws IOException {
         this(database, database.connect());
     }
 
-    SinkSession(Database database, Connection connection) {
+    SinkSession(DatabaseClient database, Connection connection) {
         this.database = database;
         this.connection = connection;
         this.writeLock = database.writeLock();

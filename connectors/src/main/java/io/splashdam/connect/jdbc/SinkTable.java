@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 final class SinkTable {
     private static final Logger log = LoggerFactory.getLogger(SinkTable.class);
 
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final DatabaseTable found;
     private final SinkLayout layout;
     private final JsonRow fields;
@@ -47,7 +47,7 @@ final class SinkTable {
     /** The columns about which a warning has been logged. */
     private final Set<SinkColumn> roundingColumns = new HashSet<>();
 
-    SinkTable(JdbcSink sink, DatabaseTable table, Connection connection) throws IOException, SQLException {
+    SinkTable(JdbcSinkOptions sink, DatabaseTable table, Connection connection) throws IOException, SQLException {
         this.sink = sink;
         this.found = table;
         this.layout = SinkLayout.of(sink, table, connection);
@@ -68,7 +68,7 @@ final class SinkTable {
     }
 
     /** Returns null if the sink has yet to create the table. Commits the open transaction. */
-    static @Nullable SinkTable find(JdbcSink sink, Connection connection) throws IOException, SQLException {
+    static @Nullable SinkTable find(JdbcSinkOptions sink, Connection connection) throws IOException, SQLException {
         DatabaseTable table = DatabaseTable.find(sink.database(), connection, sink.table(), sink.createsTable());
         SinkTable sinkTable = table == null ? null : new SinkTable(sink, table, connection);
         connection.commit();

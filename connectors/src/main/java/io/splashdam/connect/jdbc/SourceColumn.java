@@ -3,7 +3,6 @@ package io.splashdam.connect.jdbc;
 import io.splashdam.pipeline.internal.row.BadRowException;
 import io.splashdam.pipeline.internal.row.JsonRow;
 import io.splashdam.pipeline.internal.row.JsonRow.Literal;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column that the source reads. Returns values in the format of {@link JsonRow}, from which {@link SinkColumn} writes
+ * A column that the source reads. Returns values in the format of {@link JsonRow}, from which the sink writes
  * equal values.
  *
  * <p>The values are the database's own texts, because the drivers' Java types cannot represent some values: infinity,
@@ -37,21 +36,6 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
             Types.DOUBLE);
 
     private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9][0-9]*+)(\\.[0-9]++)?([eE][+-]?[0-9]++)?");
-
-    /**
-     * Checks that the type of a column can be converted to text and back.
-     *
-     * @throws IOException with one line if it cannot
-     */
-    static void checkType(DatabaseTable databaseTable, DatabaseColumn databaseColumn) throws IOException {
-        boolean isWithoutText = databaseColumn.type() == Types.ARRAY
-                || databaseColumn.type() == Types.JAVA_OBJECT
-                || databaseColumn.typeName().startsWith("row(");
-        if (databaseTable.dialect() == Dialect.H2 && isWithoutText) {
-            throw new IOException(databaseTable.name() + ": the type " + databaseColumn.typeName() + " of the column "
-                    + databaseColumn.name() + " cannot be converted to JSON and back; exclude the column");
-        }
-    }
 
     /** Returns the SQL from which the value is read, if the driver would change that of the column itself. Otherwise null. */
     @Nullable
@@ -153,7 +137,7 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
         if (value instanceof Number number) {
             return new Literal(number.toString());
         }
-        boolean isBlob = SinkColumn.isSqliteBlob(column);
+        boolean isBlob = BinaryText.isSqliteBlob(column);
         if (value instanceof byte[] bytes) {
             if (!isBlob) {
                 throw new BadRowException("the column " + column.name() + " of the type " + column.typeName()
@@ -161,7 +145,7 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
             }
             return hex(bytes);
         }
-        if (isBlob && value != null && SinkColumn.isHex(value)) {
+        if (isBlob && value != null && BinaryText.isHex(value)) {
             throw new BadRowException("the column " + column.name() + " of the type " + column.typeName()
                     + " contains a text that cannot be distinguished from a blob: " + value);
         }
@@ -178,7 +162,7 @@ record SourceColumn(DatabaseColumn column, Dialect dialect) {
     }
 
     private static String hex(byte[] bytes) {
-        return SinkColumn.HEX_PREFIX + HexFormat.of().formatHex(bytes);
+        return BinaryText.HEX_PREFIX + HexFormat.of().formatHex(bytes);
     }
 
     /** Converts {@code 2026-11-21 20:00:00.5+01} to {@code 2026-11-21T20:00:00.5+01:00}. Returns infinity unchanged. */

@@ -30,7 +30,7 @@ final class SqlFailure {
 
     private SqlFailure() {}
 
-    static IOException of(Database database, String what, SQLException failure) {
+    static IOException of(DatabaseClient database, String what, SQLException failure) {
         String message = database + ": " + what + ": " + line(failure);
         return isRetriable(failure) ? new RetriableFailure(message, failure) : new IOException(message, failure);
     }

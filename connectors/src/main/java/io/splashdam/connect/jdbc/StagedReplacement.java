@@ -35,7 +35,7 @@ final class StagedReplacement implements ReplacingSink, RowSink {
     private static final Logger log = LoggerFactory.getLogger(StagedReplacement.class);
 
     private final TableReplacement replacement;
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final SinkSession session;
     private final String nameInSchema;
     private final String staging;

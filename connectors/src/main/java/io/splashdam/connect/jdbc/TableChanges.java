@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * column. Each reason is a clause such as {@code the column tip is removed}. Used once.
  */
 final class TableChanges {
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final Connection connection;
     private final DatabaseTable table;
     private final Map<String, FieldType> fieldTypes;
@@ -30,7 +30,7 @@ final class TableChanges {
      * @param isCreated selects the columns that a sink has created. The others stay as they are
      */
     TableChanges(
-            JdbcSink sink,
+            JdbcSinkOptions sink,
             Connection connection,
             DatabaseTable table,
             Map<String, FieldType> fieldTypes,

@@ -35,7 +35,7 @@ final class TableClaims {
     /** Identifies a table by its name and its {@linkplain TableCatalog#marker marker}. */
     record Identity(String name, String marker) {}
 
-    TableClaims(JdbcSink sink, String id, SinkSession session) throws SQLException {
+    TableClaims(JdbcSinkOptions sink, String id, SinkSession session) throws SQLException {
         this.session = session;
         this.offsetTable = sink.offsetTable();
         this.id = id;

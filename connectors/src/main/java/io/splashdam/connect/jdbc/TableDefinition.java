@@ -39,7 +39,7 @@ final class TableDefinition {
     /** Every table of PostgreSQL has these columns already. */
     private static final Set<String> SYSTEM_COLUMNS = Set.of("tableoid", "xmin", "cmin", "xmax", "cmax", "ctid");
 
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final Connection connection;
     private final Listener listener;
     private final RecordKey key;
@@ -68,7 +68,8 @@ final class TableDefinition {
         default void advise(String advice) {}
     }
 
-    private TableDefinition(JdbcSink sink, Connection connection, @Nullable DatabaseTable table, Listener listener) {
+    private TableDefinition(
+            JdbcSinkOptions sink, Connection connection, @Nullable DatabaseTable table, Listener listener) {
         this.sink = sink;
         this.connection = connection;
         this.listener = listener;
@@ -86,7 +87,7 @@ final class TableDefinition {
      *
      * @throws RejectedRecords if there is no table yet, and some records could not be written to any table
      */
-    static void apply(JdbcSink sink, Connection connection, List<SinkRecord> records, Listener listener)
+    static void apply(JdbcSinkOptions sink, Connection connection, List<SinkRecord> records, Listener listener)
             throws IOException, SQLException, RejectedRecords {
         DatabaseTable table = DatabaseTable.find(sink.database(), connection, sink.table(), sink.createsTable());
         // SQLite waits for another writer only if the transaction has not read anything yet.
@@ -103,7 +104,8 @@ final class TableDefinition {
     }
 
     /** Returns true if {@link #apply} would add a column. Executes no statement. */
-    static boolean needsColumns(JdbcSink sink, Connection connection, DatabaseTable table, List<SinkRecord> records) {
+    static boolean needsColumns(
+            JdbcSinkOptions sink, Connection connection, DatabaseTable table, List<SinkRecord> records) {
         TableDefinition definition = new TableDefinition(sink, connection, table, TableCatalog::newMarker);
         definition.addAll(records);
         return definition.names.size() > table.columns().size();
@@ -211,7 +213,7 @@ final class TableDefinition {
     }
 
     /** Returns the name in SQL with which the table of a sink is created. */
-    static String tableName(JdbcSink sink, Connection connection) throws SQLException {
+    static String tableName(JdbcSinkOptions sink, Connection connection) throws SQLException {
         if (sink.table().contains(quote(connection))) {
             return sink.table();
         }

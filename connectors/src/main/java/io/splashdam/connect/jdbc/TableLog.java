@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Records among the {@link TableClaims} from which log a pipeline has written the rows of a table (ADR 214). */
-record TableLog(JdbcSink sink, String pipeline) {
-    /** Implements {@link JdbcSink#owner}. */
+record TableLog(JdbcSinkOptions sink, String pipeline) {
+    /** Implements {@code JdbcSink.owner}. */
     Optional<String> find() throws IOException {
         if (sink.database().isMissingFile()) {
             return Optional.empty();
@@ -25,7 +25,7 @@ record TableLog(JdbcSink sink, String pipeline) {
         }
     }
 
-    /** Implements {@link JdbcSink#setOwner}. */
+    /** Implements {@code JdbcSink.setOwner}. */
     void set(String log) throws IOException {
         try (SinkSession session = new SinkSession(sink.database())) {
             session.transact(() -> {

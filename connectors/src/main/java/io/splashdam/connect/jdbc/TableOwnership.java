@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * changes nothing. Owned by the thread of its session.
  */
 final class TableOwnership {
-    private final JdbcSink sink;
+    private final JdbcSinkOptions sink;
     private final Replacement.Request request;
     private final SinkSession session;
     private final TableClaims claims;
@@ -28,7 +28,8 @@ final class TableOwnership {
     private final boolean isCreatedBySink;
     private final List<String> createdColumns;
 
-    TableOwnership(JdbcSink sink, Replacement.Request request, SinkSession session) throws IOException, SQLException {
+    TableOwnership(JdbcSinkOptions sink, Replacement.Request request, SinkSession session)
+            throws IOException, SQLException {
         this.sink = sink;
         this.request = request;
         this.session = session;
@@ -41,8 +42,8 @@ final class TableOwnership {
         this.createdColumns = isCreatedBySink ? claims.createdColumns(marker) : List.of();
     }
 
-    /** Implements {@link JdbcSink#replacement}. */
-    static Replacement check(JdbcSink sink, Replacement.Request request) throws IOException {
+    /** Implements {@code JdbcSink.replacement}. */
+    static Replacement check(JdbcSinkOptions sink, Replacement.Request request) throws IOException {
         if (sink.database().isMissingFile()) {
             return ofMissingTable(sink);
         }
@@ -131,7 +132,7 @@ final class TableOwnership {
         return obstacle.isEmpty() ? replacedRows() : ofOtherOwner(table, catalog, obstacle.get());
     }
 
-    private static Replacement ofMissingTable(JdbcSink sink) {
+    private static Replacement ofMissingTable(JdbcSinkOptions sink) {
         return sink.createsTable()
                 ? new Replacement(Kind.OWN, sink.system() + " is created")
                 : new Replacement(
@@ -177,7 +178,7 @@ final class TableOwnership {
                 : new Replacement(Kind.IMPOSSIBLE, cannotBeDropped(sink, changes, dependents));
     }
 
-    static String cannotBeDropped(JdbcSink sink, List<String> changes, List<String> dependents) {
+    static String cannotBeDropped(JdbcSinkOptions sink, List<String> changes, List<String> dependents) {
         return sink.system() + " has to be created again, because " + String.join(" and ", changes)
                 + "; first drop what depends on it: " + String.join(", ", dependents);
     }

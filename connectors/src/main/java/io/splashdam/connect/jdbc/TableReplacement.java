@@ -14,7 +14,7 @@ import java.util.Map;
  * offsets that belong to them. Owned by the thread of the connector's task.
  */
 final class TableReplacement {
-    final JdbcSink sink;
+    final JdbcSinkOptions sink;
     final Replacement.Request request;
     final SinkSession session;
     final SinkOffsets offsets;
@@ -24,7 +24,7 @@ final class TableReplacement {
     private boolean hasRefusedCopy;
 
     private TableReplacement(
-            JdbcSink sink, Replacement.Request request, SinkConnector.Context context, SinkSession session)
+            JdbcSinkOptions sink, Replacement.Request request, SinkConnector.Context context, SinkSession session)
             throws SQLException {
         this.sink = sink;
         this.request = request;
@@ -34,7 +34,7 @@ final class TableReplacement {
         this.topicIds = context.topicIds();
     }
 
-    static ReplacingSink open(JdbcSink sink, Replacement.Request request, SinkConnector.Context context)
+    static ReplacingSink open(JdbcSinkOptions sink, Replacement.Request request, SinkConnector.Context context)
             throws IOException {
         SinkSession session = new SinkSession(sink.database());
         return sink.database().openTable(session.connection(), sink.table(), () -> {

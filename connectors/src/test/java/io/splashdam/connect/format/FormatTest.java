@@ -48,8 +48,8 @@ class FormatTest {
             StringBuilder text = new StringBuilder();
             random.ints(1 + random.nextInt(5), 0, 12).forEach(i -> text.append(",,\t\\\"ab /~\u007fø".charAt(i)));
             byte[] record = bytes(text.toString());
-            CsvColumns prepared = new CsvColumns(columns, format);
-            RecordFormat.Parsed plain = prepared.parse(record, format.separator());
+            CsvColumns prepared = format.prepare(columns);
+            RecordFormat.Parsed plain = prepared.parse(record, format.separator(), RecordFormat.Parsed::new);
             if (plain != null) {
                 RecordFormat.Parsed expected = format.parseAny(record, prepared);
                 assertThat(plain.key()).isEqualTo(expected.key());

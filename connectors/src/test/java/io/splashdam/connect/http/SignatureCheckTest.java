@@ -3,7 +3,7 @@ package io.splashdam.connect.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.connect.http.HttpSource.Signature;
+import io.splashdam.connect.http.SignatureCheck.Scheme;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ class SignatureCheckTest {
 
     /** The example of GitHub's page "Validating webhook deliveries". */
     private static final Delivery GITHUB = new Delivery(
-            Signature.GITHUB,
+            Scheme.GITHUB,
             "It's a Secret to Everybody",
             "Hello, World!",
             0,
@@ -27,7 +27,7 @@ class SignatureCheckTest {
     private static final String STRIPE_HMAC = "248a374f50f943a28b0f6ab50faf9a7e7e29b710fa26df9fb1618b9bf8ea9c9a";
 
     private static final Delivery STRIPE = new Delivery(
-            Signature.STRIPE,
+            Scheme.STRIPE,
             "whsec_test_secret",
             "{\"id\":\"evt_1\"}",
             1_700_000_000,
@@ -37,7 +37,7 @@ class SignatureCheckTest {
 
     /** The example of the libraries of Standard Webhooks. */
     private static final Delivery STANDARD = new Delivery(
-            Signature.STANDARD,
+            Scheme.STANDARD,
             "whsec_" + "MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw",
             "{\"test\": 2432232314}",
             1_614_265_330,
@@ -51,7 +51,7 @@ class SignatureCheckTest {
 
     /** The example of Svix's page about manual verification. */
     private static final Delivery SVIX = new Delivery(
-            Signature.STANDARD,
+            Scheme.STANDARD,
             "whsec_" + "plJ3nmyCDGBKInavdOK15jsl",
             "{\"event_type\":\"ping\",\"data\":{\"success\":true}}",
             1_731_705_121,
@@ -63,7 +63,7 @@ class SignatureCheckTest {
                     "svix-signature",
                     "v1,rAvfW3dJ/X/qxhsaXPOyyCGmRKsaKWcsNccKXlIktD0="));
 
-    record Delivery(Signature scheme, String secret, String body, long seconds, Map<String, String> headers) {
+    record Delivery(Scheme scheme, String secret, String body, long seconds, Map<String, String> headers) {
         String verdict(String ofSource, String received, long delaySeconds) {
             try {
                 new SignatureCheck(scheme, ofSource)

@@ -11,8 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DatabaseTest {
     @Test
     void aMissingDriverNamesTheFlagThatAddsIt() {
-        assertThatThrownBy(() ->
-                        Database.at("jdbc:oracle:thin:@db", "shop", "secret").connect())
+        assertThatThrownBy(() -> Database.at("jdbc:oracle:thin:@db", "shop", "secret")
+                        .client()
+                        .connect())
                 .isInstanceOf(IOException.class)
                 .hasMessage(
                         "jdbc:oracle:thin:@db: there is no JDBC driver for this address; add its jar to the dependencies of the program");

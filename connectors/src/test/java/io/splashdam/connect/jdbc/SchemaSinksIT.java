@@ -135,8 +135,8 @@ class SchemaSinksIT {
 
         copy(JdbcSink.into(database, "created").replacing("order_id").creatingTable(), ConnectSettings.defaults());
 
-        try (Connection connection = database.connect()) {
-            assertThat(DatabaseTable.find(database, connection, "created").columns())
+        try (Connection connection = database.client().connect()) {
+            assertThat(DatabaseTable.find(database.client(), connection, "created").columns())
                     .extracting(DatabaseColumn::typeName)
                     .containsExactly((product.equals("postgres")
                                     ? "int8,numeric,timestamptz,date,timestamp,bytea"
@@ -157,7 +157,7 @@ class SchemaSinksIT {
 
         copy(JdbcSink.into(database, "unions").creatingTable(), ConnectSettings.defaults());
 
-        try (Connection connection = database.connect()) {
+        try (Connection connection = database.client().connect()) {
             assertThat(Tables.rows(connection, "SELECT v FROM unions")).containsExactly("\"abc\"", "\"5\"", "5");
         }
     }
@@ -277,7 +277,7 @@ class SchemaSinksIT {
     }
 
     private void execute(String statement) throws Exception {
-        try (Connection connection = database.connect();
+        try (Connection connection = database.client().connect();
                 Statement sql = connection.createStatement()) {
             sql.execute(statement);
             connection.commit();
@@ -285,7 +285,7 @@ class SchemaSinksIT {
     }
 
     private List<Long> ids(String condition) throws Exception {
-        try (Connection connection = database.connect();
+        try (Connection connection = database.client().connect();
                 Statement sql = connection.createStatement();
                 ResultSet rows =
                         sql.executeQuery("SELECT order_id FROM with_schemas WHERE " + condition + " ORDER BY 1")) {

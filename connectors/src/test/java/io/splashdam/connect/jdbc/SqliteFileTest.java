@@ -76,7 +76,7 @@ class SqliteFileTest {
     @Test
     void aSourceThatIsReadingDoesNotBlockASink() throws Exception {
         try (Sink sink = open(Database.at(url, "", ""), "sink");
-                Connection source = Database.at(url, "", "").connectForText()) {
+                Connection source = Database.at(url, "", "").client().connectForText()) {
             assertThat(first(source, "SELECT COUNT(*) FROM items")).isEqualTo("0");
 
             write(sink, 1);
@@ -106,6 +106,7 @@ class SqliteFileTest {
     void aSinkCreatesTheDirectoryAndForcesEachCommitToDisk() throws Exception {
         Path file = directory.resolve("new/folder/shop.db");
         try (Connection sink = Database.at("jdbc:sqlite:" + file + "?foreign_keys=true", "", "")
+                .client()
                 .connect()) {
             assertThat(first(sink, "PRAGMA synchronous")).as("FULL").isEqualTo("2");
         }
@@ -114,9 +115,12 @@ class SqliteFileTest {
 
     @Test
     void theJournalModeStaysForASourceAndIfTheUserChoosesIt() throws Exception {
-        Database.at(url, "", "").connectForText().close();
-        Database.at(url + "?journal_mode=delete", "", "").connect().close();
-        new Database(url, Map.of("journal_mode", "delete"), 1_000).connect().close();
+        Database.at(url, "", "").client().connectForText().close();
+        Database.at(url + "?journal_mode=delete", "", "").client().connect().close();
+        new Database(url, Map.of("journal_mode", "delete"), 1_000)
+                .client()
+                .connect()
+                .close();
 
         assertThat(first(other, "SELECT journal_mode FROM pragma_journal_mode, (SELECT COUNT(*) FROM items)"))
                 .isEqualTo("delete");

@@ -14,7 +14,7 @@ public class StrictTextBenchmark extends SteadyState {
 
     @Benchmark
     public String constructorFirst() throws BadFormat {
-        return StrictText.decodeUtf8(line);
+        return StrictText.decodeUtf8(line, BadFormat::new);
     }
 
     @Benchmark
