@@ -2,7 +2,6 @@ package io.splashdam.app.demo;
 
 import io.splashdam.app.demo.DemoRun.Result;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.connect.file.LineSource;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;

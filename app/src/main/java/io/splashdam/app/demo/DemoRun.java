@@ -5,7 +5,6 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.record.BatchBuilder;
-import io.splashdam.connect.file.LineSource;
 import io.splashdam.samples.wordcount.WordCount;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;

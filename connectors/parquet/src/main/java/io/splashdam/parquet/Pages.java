@@ -1,7 +1,7 @@
 package io.splashdam.parquet;
 
 import com.github.luben.zstd.Zstd;
-import io.splashdam.connect.format.RowInput.Damaged;
+import io.splashdam.connect.internal.format.RowInput.Damaged;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.splashdam.parquet;
 
 import com.github.luben.zstd.Zstd;
-import io.splashdam.connect.format.RowWriter;
+import io.splashdam.connect.internal.format.RowWriter;
 import io.splashdam.pipeline.connector.FieldType;
 import java.io.IOException;
 import java.io.OutputStream;

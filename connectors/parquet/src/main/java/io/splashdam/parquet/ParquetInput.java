@@ -3,7 +3,7 @@ package io.splashdam.parquet;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.splashdam.connect.format.RecordFormat.BadFormat;
-import io.splashdam.connect.format.RowInput;
+import io.splashdam.connect.internal.format.RowInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

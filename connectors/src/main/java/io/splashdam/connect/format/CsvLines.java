@@ -1,6 +1,9 @@
 package io.splashdam.connect.format;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.splashdam.connect.internal.parse.CsvColumns;
+import io.splashdam.connect.internal.parse.Keys;
+import io.splashdam.connect.internal.parse.StrictText;
 import io.splashdam.state.remedy.Remedy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

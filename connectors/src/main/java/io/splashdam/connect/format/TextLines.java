@@ -1,5 +1,6 @@
 package io.splashdam.connect.format;
 
+import io.splashdam.connect.internal.parse.StrictText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

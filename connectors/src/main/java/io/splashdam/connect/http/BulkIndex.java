@@ -1,5 +1,7 @@
 package io.splashdam.connect.http;
 
+import io.splashdam.connect.internal.http.sink.BulkOperations;
+
 /**
  * Describes the index and the documents that the sink writes through the bulk API of Elasticsearch and OpenSearch.
  * Pure.

@@ -1,6 +1,8 @@
 package io.splashdam.connect.http;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.internal.http.sink.HttpSinkOptions;
+import io.splashdam.connect.internal.http.sink.HttpSinkWriter;
 import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.connector.Sink;
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package io.splashdam.connect.http;
 
+import io.splashdam.connect.internal.http.source.HttpReceiver;
+import io.splashdam.connect.internal.http.source.KeptHeaders;
+import io.splashdam.connect.internal.http.source.Senders;
+import io.splashdam.connect.internal.http.source.SignatureCheck;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.internal.task.Receiver;

@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.connect.internal.jdbc.sql.DatabaseClient;
 import java.util.Map;
 
 /**

@@ -1,6 +1,17 @@
 package io.splashdam.connect.jdbc;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.connect.internal.jdbc.sink.JdbcSinkOptions;
+import io.splashdam.connect.internal.jdbc.sink.JdbcSinkWriter;
+import io.splashdam.connect.internal.jdbc.sink.ScratchFile;
+import io.splashdam.connect.internal.jdbc.sink.ScratchTable;
+import io.splashdam.connect.internal.jdbc.sink.SinkTable;
+import io.splashdam.connect.internal.jdbc.sink.TableLog;
+import io.splashdam.connect.internal.jdbc.sink.TableOwnership;
+import io.splashdam.connect.internal.jdbc.sink.TableReplacement;
+import io.splashdam.connect.internal.jdbc.sql.DatabaseClient;
+import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
+import io.splashdam.connect.internal.jdbc.sql.SqliteFile;
 import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.Replacement;

@@ -1,7 +1,10 @@
 package io.splashdam.connect.jdbc;
 
-import io.splashdam.connect.table.TableComparison;
-import io.splashdam.connect.table.WriterId;
+import io.splashdam.connect.internal.jdbc.source.JdbcPosition;
+import io.splashdam.connect.internal.jdbc.source.JdbcTableOptions;
+import io.splashdam.connect.internal.jdbc.source.JdbcTableReader;
+import io.splashdam.connect.internal.table.TableComparison;
+import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;

@@ -1,5 +1,6 @@
 package io.splashdam.connect.topic;
 
+import io.splashdam.connect.internal.topic.TopicSourceReader;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;

@@ -9,7 +9,7 @@ import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat;
-import io.splashdam.connect.format.TextEncoding;
+import io.splashdam.connect.internal.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -11,6 +11,7 @@ import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.TestSource;
 import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.internal.file.log.TailSource;
 import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

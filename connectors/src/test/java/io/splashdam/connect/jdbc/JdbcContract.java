@@ -8,6 +8,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.TestSource;
 import io.splashdam.connect.TestSource.Polled;
+import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Sink;

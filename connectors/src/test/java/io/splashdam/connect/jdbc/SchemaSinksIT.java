@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
 import io.splashdam.connect.file.FileSink;
+import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
+import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.connector.SinkConnector;

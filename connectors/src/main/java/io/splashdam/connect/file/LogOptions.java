@@ -1,9 +1,0 @@
-package io.splashdam.connect.file;
-
-import java.nio.file.Path;
-import java.time.InstantSource;
-import java.util.List;
-
-/** Holds the settings of {@code LogFiles}, which documents them. */
-record LogOptions(
-        Path path, RecordSettings records, long rotationWaitMs, List<String> rotatedFiles, InstantSource clock) {}

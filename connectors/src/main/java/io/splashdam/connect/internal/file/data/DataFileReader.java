@@ -1,0 +1,67 @@
+package io.splashdam.connect.internal.file.data;
+
+import io.splashdam.connect.internal.format.PathFields;
+import io.splashdam.connect.format.RecordFormat;
+import io.splashdam.connect.format.WholeFiles;
+import io.splashdam.pipeline.connector.RetriableFailure;
+import io.splashdam.pipeline.connector.SourceOutput;
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the records of one data file from a position on. Owned by one thread. */
+interface DataFileReader extends AutoCloseable {
+    enum Result {
+        /** There is more to read now. */
+        MORE,
+        /** All records have been read. */
+        END,
+        /** The file ends within a line or within its compressed data. Its writer may continue. */
+        UNFINISHED,
+        /** The file has been rewritten. */
+        CHANGED
+    }
+
+    /**
+     * Opens a file. Returns null if it is gone, or if it cannot be continued at the position.
+     *
+     * @param readsLastLine whether a last line without a line end is a record
+     * @param marks returns the mark for the header of the next record, or an empty string
+     */
+    static @Nullable DataFileReader open(
+            DataFileOptions files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks)
+            throws IOException {
+        return open(files, file, from, readsLastLine, marks, new GrowingFiles(files));
+    }
+
+    /** Opens a file whose checksum may be remembered. */
+    static @Nullable DataFileReader open(
+            DataFileOptions files,
+            DataFile file,
+            FilePosition from,
+            boolean readsLastLine,
+            Supplier<String> marks,
+            GrowingFiles growing)
+            throws IOException {
+        if (files.format() instanceof WholeFiles) {
+            return new WholeFileReader(files, file, from, readsLastLine, marks);
+        }
+        var fields = new PathFields(files.fieldsOf(file.name()), files.format());
+        try {
+            return files.format() instanceof RecordFormat
+                    ? TextFileReader.open(files, fields, file, from, readsLastLine, marks, growing)
+                    : ParquetFileReader.open(files, fields, file, from, marks);
+        } catch (RetriableFailure e) {
+            return null;
+        }
+    }
+
+    /** Passes records to {@code output} until about {@code maxBytes} were read or the file ends. */
+    Result read(SourceOutput output, long maxBytes) throws IOException;
+
+    /** Returns the position after the last record. The caller has to note whether there have been records. */
+    FilePosition position();
+
+    @Override
+    void close() throws IOException;
+}

@@ -1,0 +1,237 @@
+package io.splashdam.connect.internal.file.data;
+
+import io.splashdam.connect.internal.file.data.FilePosition.Content;
+import io.splashdam.connect.internal.file.read.RecordSettings;
+import io.splashdam.connect.internal.table.TableComparison;
+import io.splashdam.connect.internal.table.WriterId;
+import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.InputReview.Kind;
+import io.splashdam.pipeline.connector.SourceOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the source offsets of data files with the rows of a table, except those of {@link TableComparison}. Owned by one thread.
+ *
+ * <pre>
+ *   table-file:PATH   a {@link FilePosition} with the whole file, as the latest reading has found it
+ *   table-state       first               no reading has been completed
+ *                     changing            the topic may not have all rows of these files
+ *                     complete SETTINGS   the topic has the rows of these files, in this format
+ *   table-revision    the latest change of a mirror since the first complete reading
+ *   table-feed       the latest change of a feed. Its topic may have rows that the files do not have
+ * </pre>
+ */
+final class TableOffsets {
+    private static final String FILE = "table-file:";
+    private static final String STATE = "table-state";
+    private static final String REVISION = "table-revision";
+    private static final String FEED = "table-feed";
+    private static final String FIRST = "first";
+    private static final String CHANGING = "changing";
+
+    private final DataFileOptions files;
+    private final String complete;
+    private final SortedMap<String, FilePosition> positions = new TreeMap<>();
+    private final Map<String, String> committed;
+    private final WriterId writer;
+    private final ForeignOffsets foreign;
+    private final FilesPlace place;
+    private @Nullable String state;
+
+    TableOffsets(DataFileOptions files, Map<String, String> committed) throws IOException {
+        this.files = files;
+        this.complete = "complete " + RecordSettings.describe(files.format(), files.charset());
+        this.committed = committed;
+        this.state = committed.get(STATE);
+        this.writer = new WriterId(committed);
+        this.foreign = new ForeignOffsets(files, committed, key -> committed.containsKey(STATE) && isOwn(key));
+        this.place = new FilesPlace(files, committed);
+        for (Map.Entry<String, String> offset : committed.entrySet()) {
+            if (offset.getKey().startsWith(FILE)) {
+                positions.put(offset.getKey().substring(FILE.length()), FilePosition.parse(offset.getValue()));
+            }
+        }
+    }
+
+    static boolean isState(String key) {
+        return key.equals(STATE);
+    }
+
+    private static boolean isOwn(String key) {
+        return key.startsWith("table-") || TableComparison.isOwn(key);
+    }
+
+    WriterId writer() {
+        return writer;
+    }
+
+    /** Returns the positions of the latest reading. */
+    SortedMap<String, FilePosition> positions() {
+        return positions;
+    }
+
+    /** Returns the positions at the ends of the listed files. Reads the files whose stamps do not prove that they are unchanged. */
+    SortedMap<String, FilePosition> measure(FileListing listing) throws IOException {
+        SortedMap<String, FilePosition> present = new TreeMap<>();
+        for (DataFile file : listing.files()) {
+            FilePosition position = positions.get(file.name());
+            if (position == null || !position.isUnchanged(file)) {
+                position = FilePosition.unread(file).advancedTo(Content.stored(file, file.size()), 1, true);
+            }
+            present.put(file.name(), position);
+        }
+        return present;
+    }
+
+    /** Returns true if the files have the same content in the same order as at the latest reading, whatever their names are. */
+    boolean hasSameContent(SortedMap<String, FilePosition> present) {
+        return contents(present).equals(contents(positions));
+    }
+
+    /** Includes the fields of the paths, because a file has other rows when it is moved to another partition. */
+    private List<Map.Entry<Content, Map<String, String>>> contents(SortedMap<String, FilePosition> all) {
+        return all.entrySet().stream()
+                .filter(file -> file.getValue().length() > 0)
+                .map(file -> Map.entry(file.getValue().content(), files.fieldsOf(file.getKey())))
+                .toList();
+    }
+
+    /** Returns true if the topic has all rows of the {@link #positions}. */
+    boolean isComplete() {
+        return complete.equals(state);
+    }
+
+    private boolean isFirstReading() {
+        return state == null || state.equals(FIRST);
+    }
+
+    /** Returns why the source cannot continue. */
+    List<String> edits() {
+        boolean wasFeed = files.isMirror() && committed.containsKey(FEED);
+        return wasFeed ? List.of(ForeignOffsets.formerFeed(files)) : foreign.edits();
+    }
+
+    /** Says so if these files are another copy than the one that was read. */
+    List<String> otherCopy(FileListing listing) throws IOException {
+        return place.hasMoved() ? place.otherCopy(differing(measure(listing)), positions, listing) : List.of();
+    }
+
+    InputReview review(FileListing listing) throws IOException {
+        List<String> obstacles = new ArrayList<>(foreign.obstacles());
+        obstacles.addAll(listing.unfinishedJobs());
+        obstacles.addAll(otherCopy(listing));
+        String revision = files.isMirror() ? committed.get(REVISION) : null;
+        if (files.isMirror() && listing.files().isEmpty() && (state != null || !foreign.isEmpty())) {
+            obstacles.add(new FileSelection(files).describeNothing());
+        } else if (files.isMirror() && !isFirstReading()) {
+            String pending = revision(measure(listing));
+            revision = pending == null ? revision : pending;
+        }
+        return new InputReview(
+                files.isMirror() ? Kind.MIRROR : Kind.KEYED_FEED,
+                edits(),
+                revision == null ? List.of() : List.of(revision),
+                obstacles,
+                listing.describe(),
+                record -> foreign.isReplaced(record, writer),
+                ForeignOffsets.identity(committed));
+    }
+
+    /** Describes how the files differ from the latest reading. Returns null if they do not. */
+    private @Nullable String revision(SortedMap<String, FilePosition> present) {
+        return FileListing.sentence(differing(present), "has other rows", "have other rows").stream()
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the names of the files that were added, changed or deleted since the latest reading. */
+    private SortedSet<String> differing(SortedMap<String, FilePosition> present) {
+        if (hasSameContent(present)) {
+            return new TreeSet<>();
+        }
+        SortedSet<String> names = new TreeSet<>(positions.keySet());
+        names.addAll(present.keySet());
+        names.removeIf(name -> contentOf(positions.get(name)).equals(contentOf(present.get(name))));
+        return names;
+    }
+
+    private static Content contentOf(@Nullable FilePosition position) {
+        return position == null ? Content.EMPTY : position.content();
+    }
+
+    /** Returns all offsets without revisions. The source still passes on the changes that it has not read yet. */
+    Map<String, String> accept(FileListing listing) throws IOException {
+        Map<String, String> accepted = new HashMap<>(committed);
+        accepted.remove(REVISION);
+        if (files.isMirror()) {
+            accepted.remove(FEED);
+        }
+        if (!foreign.isEmpty()) {
+            accepted.keySet().removeIf(key -> !TableComparison.isOwn(key));
+            accepted.putAll(ForeignOffsets.identity(committed));
+            accepted.put(STATE, FIRST);
+        } else if (!isFirstReading() && !listing.files().isEmpty()) {
+            SortedMap<String, FilePosition> present = measure(listing);
+            accepted.put(STATE, hasSameContent(present) ? Objects.requireNonNull(state) : CHANGING);
+            accepted.keySet().removeIf(key -> key.startsWith(FILE));
+            present.forEach((name, position) -> accepted.put(FILE + name, position.toString()));
+        }
+        return accepted;
+    }
+
+    /** Called before a reading sets any other offset. */
+    void onReading(SourceOutput output) {
+        writer.store(output);
+        if (state == null) {
+            setState(FIRST, output);
+        }
+    }
+
+    /** Called before the first changed row of these files is written. */
+    void onChanging(FileListing listing, SortedMap<String, FilePosition> present, SourceOutput output) {
+        if (!isFirstReading()) {
+            String revision = revision(present);
+            if (revision != null) {
+                output.setOffset(files.isMirror() ? REVISION : FEED, revision);
+            }
+            setState(CHANGING, output);
+        }
+        update(present, output);
+        place.store(listing, output);
+    }
+
+    /** Called when the topic has all rows. */
+    void onComplete(SourceOutput output) {
+        setState(complete, output);
+    }
+
+    /** Records the names, contents and stamps of the files. */
+    void update(SortedMap<String, FilePosition> present, SourceOutput output) {
+        for (String name : List.copyOf(positions.keySet())) {
+            if (!present.containsKey(name)) {
+                positions.remove(name);
+                output.setOffset(FILE + name, null);
+            }
+        }
+        present.forEach((name, position) -> {
+            if (!position.equals(positions.put(name, position))) {
+                output.setOffset(FILE + name, position.toString());
+            }
+        });
+    }
+
+    private void setState(String next, SourceOutput output) {
+        state = next;
+        output.setOffset(STATE, next);
+    }
+}

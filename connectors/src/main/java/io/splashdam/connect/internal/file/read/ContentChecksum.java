@@ -1,0 +1,65 @@
+package io.splashdam.connect.internal.file.read;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calculates a checksum of all bytes from the beginning of a file. It consists of two CRCs with different polynomials,
+ * because processors have instructions for both, and 32 bits would be too few to identify files. Owned by one thread.
+ */
+final class ContentChecksum {
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final CRC32 first = new CRC32();
+    private final CRC32C second = new CRC32C();
+    private long length;
+
+    void update(byte[] bytes, int from, int count) {
+        first.update(bytes, from, count);
+        second.update(bytes, from, count);
+        length += count;
+    }
+
+    /** Adds the content of a file up to a position. Returns false if the file ends or is damaged before it. */
+    boolean advanceTo(TextFile file, long position) throws IOException {
+        byte[] bytes = new byte[(int) Math.min(BUFFER_BYTES, position - length)];
+        try {
+            while (length < position) {
+                int read =
+                        file.read(ByteBuffer.wrap(bytes, 0, (int) Math.min(bytes.length, position - length)), length);
+                if (read == 0) {
+                    return false;
+                }
+                update(bytes, 0, read);
+            }
+            return true;
+        } catch (ZipException e) {
+            return false;
+        }
+    }
+
+    /** Returns the number of bytes that the checksum covers. */
+    long length() {
+        return length;
+    }
+
+    long value() {
+        return first.getValue() << Integer.SIZE | second.getValue();
+    }
+
+    /** Returns the hash of a key or a value. It is 0 for null. */
+    static long hash(byte @Nullable [] bytes) {
+        if (bytes == null) {
+            return 0;
+        }
+        ContentChecksum checksum = new ContentChecksum();
+        checksum.update(bytes, 0, bytes.length);
+        // CRCs are linear, so they are mixed before they are added up or choose a slot.
+        long mixed = (checksum.value() + bytes.length + 1) * 0x9E3779B97F4A7C15L;
+        return mixed ^ (mixed >>> Integer.SIZE);
+    }
+}

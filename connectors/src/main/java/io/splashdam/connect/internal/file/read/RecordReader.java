@@ -1,0 +1,458 @@
+package io.splashdam.connect.internal.file.read;
+
+import io.splashdam.connect.internal.parse.JsonElements;
+import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.internal.format.PathFields;
+import io.splashdam.connect.format.RecordFormat;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.connect.format.RecordFormat.Parsed;
+import io.splashdam.connect.internal.format.TextEncoding;
+import io.splashdam.connect.format.TextLines;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.source.LineHeader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.zip.ZipException;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the records of one open file from a position on. Owned by one thread. */
+final class RecordReader implements AutoCloseable {
+    private static final int SHOWN_BYTES = 64 << 10;
+    private static final String REPLACE =
+            "; replace it with a complete copy, whose earlier lines can arrive a second time";
+
+    private static final RecordFormat LINES = new TextLines(false);
+
+    enum Result {
+        /** There is more to read now. */
+        MORE,
+        /** The end of the file was reached. */
+        END,
+        /** The file was truncated or overwritten. What follows the position does not belong to what was read. */
+        CHANGED
+    }
+
+    private final TextFile file;
+    private final String fileName;
+    private final RecordSettings settings;
+    private final FileBuffer buffer;
+    private RecordFormat format;
+    private @Nullable TextEncoding encoding;
+    private @Nullable Supplier<String> marks;
+    private PathFields pathFields = PathFields.NONE;
+    private boolean hasColumns;
+    private List<String> columns = List.of();
+    private boolean mayHaveHole;
+    private boolean isDamaged;
+    private boolean hasPassedRow;
+
+    /** The position at which the next record begins. */
+    private long position;
+
+    private long line;
+    private Fingerprint fingerprint;
+    private long checksum;
+
+    /** Holds the beginning of a record that is too long, until its end is found. */
+    private byte @Nullable [] tooLong;
+
+    /**
+     * Creates a reader that continues at a position.
+     *
+     * @param known the fingerprint of the content before {@code position}
+     */
+    RecordReader(TextFile file, RecordSettings settings, long position, long line, Fingerprint known)
+            throws IOException {
+        this.file = file;
+        this.fileName = file.location().name();
+        this.settings = settings;
+        this.format = settings.format();
+        this.buffer = new FileBuffer(file, position, known);
+        this.position = position;
+        this.line = line;
+        this.fingerprint = known;
+        this.hasColumns = !format.hasColumns();
+        this.mayHaveHole = buffer.isInHole();
+    }
+
+    TextFile file() {
+        return file;
+    }
+
+    /** Returns the position after the last record that was passed on. */
+    long position() {
+        return position;
+    }
+
+    /** Returns the next line, counted from 1. */
+    long line() {
+        return line;
+    }
+
+    /** Returns the fingerprint of the content before {@link #position}. */
+    Fingerprint fingerprint() {
+        return fingerprint;
+    }
+
+    /** Lets the reader continue the checksum of the content before its position. Must be called before the first read. */
+    void continueChecksum(ContentChecksum before) {
+        buffer.continueChecksum(before);
+        checksum = before.value();
+    }
+
+    /** Lets each record have a {@link LineHeader} with a mark. */
+    void markWith(Supplier<String> next) {
+        marks = next;
+    }
+
+    /** Lets each record have the fields that the path of the file gives. */
+    void add(PathFields fields) {
+        pathFields = fields;
+    }
+
+    /** Returns the checksum of the bytes before {@link #position}, as they were when they were read. */
+    long checksum() {
+        return checksum;
+    }
+
+    /** Returns the checksum that {@link #continueChecksum} has begun. Within a record that is too long, it is ahead of the position. */
+    ContentChecksum runningChecksum() {
+        return buffer.runningChecksum();
+    }
+
+    /** Returns true if a part of the file could not be read. It has been rejected. */
+    boolean isDamaged() {
+        return isDamaged;
+    }
+
+    /**
+     * Passes records to {@code output} until about {@code maxBytes} were read or the file ends.
+     *
+     * @param isComplete whether the file has stopped growing, so that a last line without a line end is a record
+     */
+    Result read(SourceOutput output, String sourcePartition, long maxBytes, boolean isComplete) throws IOException {
+        if (isDamaged) {
+            return Result.END;
+        }
+        try {
+            if (buffer.isChanged()) {
+                return Result.CHANGED;
+            }
+            TextEncoding text = encoding(isComplete);
+            Result result;
+            if (text == null || !hasHeader(text, isComplete)) {
+                result = buffer.isChanged() ? Result.CHANGED : Result.END;
+            } else {
+                result = read(text, output, sourcePartition, maxBytes, isComplete);
+                keepFingerprint();
+            }
+            return result == Result.END && isComplete && file.isIncomplete()
+                    ? damaged(
+                            output,
+                            sourcePartition,
+                            "ends within its compressed data, after line " + (line - 1) + REPLACE)
+                    : result;
+        } catch (Compression.SeveralFiles e) {
+            keepFingerprint();
+            return damaged(output, sourcePartition, String.valueOf(e.getMessage()));
+        } catch (ZipException e) {
+            keepFingerprint();
+            return damaged(
+                    output, sourcePartition, "is damaged after line " + (line - 1) + ": " + e.getMessage() + REPLACE);
+        }
+    }
+
+    private Result read(
+            TextEncoding text, SourceOutput output, String sourcePartition, long maxBytes, boolean isComplete)
+            throws IOException {
+        long until = position + Math.max(1, maxBytes);
+        while (position < until) {
+            int end = text.end(tooLong == null ? format : LINES, buffer.bytes(), buffer.at(), buffer.filled());
+            if (end >= 0 && (tooLong != null || contentBytes(text, end) <= settings.maxRecordBytes())) {
+                hand(text, end, output, sourcePartition);
+                continue;
+            }
+            if (end >= 0 || buffer.available() >= Math.max(settings.maxRecordBytes(), text.unitBytes())) {
+                cutTooLong(text, output, sourcePartition);
+                continue;
+            }
+            int read = buffer.fill();
+            if (read == FileBuffer.CHANGED) {
+                return Result.CHANGED;
+            }
+            skipHole(text);
+            if (read == 0) {
+                // The last line of a truncated file may lack its end.
+                if (isComplete && !file.isIncomplete() && (buffer.available() > 0 || tooLong != null)) {
+                    hand(text, buffer.filled(), output, sourcePartition);
+                    if (buffer.available() > 0) {
+                        continue;
+                    }
+                }
+                return Result.END;
+            }
+        }
+        return Result.MORE;
+    }
+
+    private int contentBytes(TextEncoding text, int end) {
+        return text.contentEnd(buffer.bytes(), buffer.at(), end) - buffer.at();
+    }
+
+    private Result damaged(SourceOutput output, String sourcePartition, String reason) {
+        isDamaged = true;
+        output.reject(sourcePartition, file.location().toString(), new byte[0], reason);
+        return Result.END;
+    }
+
+    private void keepFingerprint() {
+        if (tooLong == null) {
+            fingerprint = buffer.fingerprint();
+            checksum = buffer.checksum();
+        }
+    }
+
+    /**
+     * Skips the NUL bytes at the beginning of a file. A program that does not append continues at its old position after the file was
+     * truncated, and leaves a hole.
+     */
+    private void skipHole(TextEncoding text) {
+        int at = buffer.at();
+        while (mayHaveHole && at < buffer.filled()) {
+            mayHaveHole = buffer.bytes()[at] == 0 && text.unitBytes() == 1;
+            at += mayHaveHole ? 1 : 0;
+        }
+        position += at - buffer.at();
+        buffer.takeUntil(at);
+    }
+
+    /**
+     * Detects the encoding from the beginning of the file, and repeats this until the file is long enough. Returns null if
+     * reading must wait for more bytes.
+     */
+    private @Nullable TextEncoding encoding(boolean isComplete) throws IOException {
+        TextEncoding known = encoding;
+        if (known != null) {
+            return known;
+        }
+        if (!isComplete && file.storedBytes() == 0) {
+            return null;
+        }
+        byte[] head = new byte[TextEncoding.HEAD_BYTES];
+        int length = file.read(ByteBuffer.wrap(head), 0);
+        if (!isComplete && TextEncoding.isPartOfMark(head, length)) {
+            return null;
+        }
+        TextEncoding detected = TextEncoding.detect(head, length, isComplete, settings.charset());
+        if (isComplete || length == head.length || RecordFormat.lineEnd(head, 0, length) >= 0) {
+            encoding = detected;
+        }
+        if (position < detected.markBytes()) {
+            skipBeginning(head, detected.markBytes());
+        }
+        return detected;
+    }
+
+    private void skipBeginning(byte[] beginning, int length) {
+        buffer.skipBeginning(beginning, length);
+        position = length;
+        mayHaveHole = false;
+        keepFingerprint();
+    }
+
+    /** Reads the header from the beginning of the file, also when reading continues in the middle. */
+    private boolean hasHeader(TextEncoding text, boolean isComplete) throws IOException {
+        if (hasColumns) {
+            return true;
+        }
+        int max = settings.maxRecordBytes();
+        byte[] start = new byte[file.isCompressed() ? max : (int) Math.min(max, file.storedBytes())];
+        int length = file.read(ByteBuffer.wrap(start), 0);
+        int from = text.markBytes();
+        int lines = 0;
+        columns = givenColumns();
+        for (int titles = format.skippedLines(); titles > 0 || columns.isEmpty(); titles--) {
+            int end = text.end(titles > 0 ? LINES : format, start, from, length);
+            if (end < 0 && length == max) {
+                throw new BadHeader(file.location() + " line " + (lines + 1)
+                        + ": there is no header within max.record.bytes=" + max);
+            }
+            boolean isBlank = from == length;
+            if (isBlank && isComplete && position < from) {
+                skipBeginning(start, from);
+            }
+            if (isBlank || (end < 0 && (!isComplete || file.isIncomplete()))) {
+                return false;
+            }
+            int to = end < 0 ? length : end;
+            if (titles <= 0) {
+                columns = columns(text, Arrays.copyOfRange(start, from, text.contentEnd(start, from, to)), lines + 1);
+            }
+            lines += text.lines(start, from, to);
+            from = to;
+        }
+        hasColumns = true;
+        if (position < from) {
+            line = lines + 1L;
+            skipBeginning(start, from);
+        }
+        return true;
+    }
+
+    /** Thrown if a file has no readable header, without which none of its records can be read. */
+    static final class BadHeader extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        BadHeader(String message) {
+            super(message);
+        }
+    }
+
+    /** Rejects each line from the position on, because the header cannot be read. */
+    void rejectLines(BadHeader cause) {
+        format = new Unreadable("cannot be read because of " + cause.getMessage());
+        hasColumns = true;
+    }
+
+    private record Unreadable(String reason) implements RecordFormat {
+        @Override
+        public int end(byte[] bytes, int from, int to) {
+            return RecordFormat.lineEnd(bytes, from, to);
+        }
+
+        @Override
+        public @Nullable Parsed parse(byte[] record, List<String> columns) throws BadFormat {
+            if (record.length > 0) {
+                throw new BadFormat(reason);
+            }
+            return null;
+        }
+    }
+
+    private List<String> givenColumns() throws BadHeader {
+        try {
+            return format.givenColumns();
+        } catch (BadFormat e) {
+            throw new BadHeader("csv.names: " + e.getMessage());
+        }
+    }
+
+    private List<String> columns(TextEncoding text, byte[] header, int headerLine) throws IOException {
+        try {
+            return format.columns(text.toUtf8(header));
+        } catch (BadFormat e) {
+            throw new BadHeader(file.location() + " line " + headerLine + ", the header: " + e.getMessage()
+                    + "; check charset and csv.separator, or set csv.skip for title lines"
+                    + Remedy.inJava("withCharset, the separator of CsvLines, withSkippedLines"));
+        }
+    }
+
+    private void hand(TextEncoding text, int end, SourceOutput output, String sourcePartition) {
+        byte[] bytes = buffer.bytes();
+        int at = buffer.at();
+        byte[] beginning = tooLong;
+        if (beginning != null) {
+            long length = buffer.offset() - position + end - at;
+            output.reject(
+                    sourcePartition,
+                    place(),
+                    beginning,
+                    "has " + length + " bytes, more than max.record.bytes=" + settings.maxRecordBytes());
+            tooLong = null;
+        } else if (line > 1 && contentBytes(text, end) == 0 && text.contentEnd(bytes, 0, at) == at) {
+            // This ends a line that was read when the file had no final line end.
+            take(end, 0);
+            return;
+        } else {
+            byte[] record = Arrays.copyOfRange(bytes, at, text.contentEnd(bytes, at, end));
+            try {
+                Parsed parsed = format.parse(text.toUtf8(record), columns);
+                if (parsed != null) {
+                    output.offer(sourcePartition, recordOf(pathFields.addTo(parsed)), this::place);
+                }
+            } catch (BadFormat e) {
+                int lineEnd = e.isUnterminated() ? text.end(LINES, bytes, at, end) : -1;
+                if (lineEnd >= 0 && lineEnd < end) {
+                    hand(text, lineEnd, output, sourcePartition);
+                    return;
+                }
+                output.reject(sourcePartition, place(), record, String.valueOf(e.getMessage()));
+            }
+        }
+
+        take(end, linesUntil(text, end));
+    }
+
+    /** Counts the lines of the next record. The last line of the file counts also if it has no line end yet. */
+    private int linesUntil(TextEncoding text, int end) {
+        byte[] bytes = buffer.bytes();
+        int at = buffer.at();
+        if (!format.hasColumns() && !(format instanceof JsonLines && !JsonElements.isPlainLine(bytes, at, end))) {
+            return 1;
+        }
+        int contentEnd = text.contentEnd(bytes, at, end);
+        return text.lines(bytes, at, contentEnd) + (contentEnd < end || end == buffer.filled() ? 1 : 0);
+    }
+
+    /** Plain text has no columns that could fail to fit, so it only pays for the header if it needs a mark. */
+    private SourceRecord recordOf(Parsed parsed) {
+        if (format instanceof TextLines && marks == null) {
+            return SourceRecord.of(parsed.key(), parsed.value());
+        }
+        boolean isFirstRow = format.hasColumns() && !hasPassedRow;
+        hasPassedRow = true;
+        String name = marks == null ? fileName : LineHeader.marked(marks.get(), fileName);
+        Header header = isFirstRow ? LineHeader.ofFirstRow(name, line) : LineHeader.of(name, line);
+        return new SourceRecord(-1, -1, parsed.key(), parsed.value(), List.of(header));
+    }
+
+    private void take(int end, int lines) {
+        buffer.takeUntil(end);
+        position = buffer.offset();
+        line += lines;
+    }
+
+    private String place() {
+        return file.location() + " line " + line;
+    }
+
+    /** Rejects a record that is too long. If it has several lines, as after an unclosed quote, only the first is rejected. */
+    private void cutTooLong(TextEncoding text, SourceOutput output, String sourcePartition) {
+        byte[] bytes = buffer.bytes();
+        int at = buffer.at();
+        int lineEnd = text.end(LINES, bytes, at, buffer.filled());
+        boolean isLineTooLong = lineEnd < 0 || contentBytes(text, lineEnd) > settings.maxRecordBytes();
+        if (tooLong == null && !isLineTooLong) {
+            byte[] content = Arrays.copyOfRange(bytes, at, text.contentEnd(bytes, at, lineEnd));
+            output.reject(
+                    sourcePartition,
+                    place(),
+                    content,
+                    "begins a record of more than max.record.bytes=" + settings.maxRecordBytes()
+                            + "; is a quote not closed?");
+            take(lineEnd, 1);
+            return;
+        }
+        if (tooLong == null) {
+            keepFingerprint();
+            tooLong = Arrays.copyOfRange(bytes, at, Math.min(buffer.filled(), at + SHOWN_BYTES));
+        }
+        if (lineEnd > 0) {
+            hand(text, lineEnd, output, sourcePartition);
+            return;
+        }
+        // An incomplete character stays in the buffer.
+        buffer.takeUntil(at + buffer.available() / text.unitBytes() * text.unitBytes());
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

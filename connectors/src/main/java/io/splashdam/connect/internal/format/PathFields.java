@@ -1,0 +1,120 @@
+package io.splashdam.connect.internal.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.splashdam.connect.format.FileFormat;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.connect.format.RecordFormat.Parsed;
+import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.internal.parse.JsonTokens;
+import io.splashdam.connect.internal.parse.Keys;
+import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.serde.FieldNames;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Adds the fields that the path of a file gives to its records, such as {@code region} for {@code region=north/a.csv}. Immutable. */
+public final class PathFields {
+    /** Leaves records as they are. */
+    public static final PathFields NONE = new PathFields(Map.of(), new TextLines(false));
+
+    /** Hive, Spark, pandas and DuckDB write this for null. */
+    private static final String NULL = "__HIVE_DEFAULT_PARTITION__";
+
+    private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})+");
+
+    private final Map<String, String> texts;
+    private final FileFormat format;
+    private final @Nullable String key;
+
+    /** Creates the fields of one file of a format. */
+    public PathFields(Map<String, String> texts, FileFormat format) {
+        String keyField = format.key();
+        this.texts = new LinkedHashMap<>(texts);
+        this.key = keyField == null
+                ? null
+                : texts.entrySet().stream()
+                        .filter(field -> FieldNames.simplify(field.getKey()).equals(FieldNames.simplify(keyField)))
+                        .map(field -> field.getValue().equals(NULL) ? "" : Keys.ofUnquoted(field.getValue()))
+                        .findFirst()
+                        .orElse(null);
+        this.format = key == null ? format : format.withKey(null);
+    }
+
+    /** Returns the decoded text of each field in the names of folders. Of two folders with the same field, the inner one counts. */
+    public static Map<String, String> inFolders(List<String> folders) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        for (String folder : folders) {
+            int equals = folder.indexOf('=');
+            if (equals > 0) {
+                texts.put(decode(folder.substring(0, equals)), decode(folder.substring(equals + 1)));
+            }
+        }
+        return texts;
+    }
+
+    private static String decode(String name) {
+        return ESCAPES.matcher(name)
+                .replaceAll(escapes -> Matcher.quoteReplacement(
+                        new String(HexFormat.of().withPrefix("%").parseHex(escapes.group()), UTF_8)));
+    }
+
+    /** Returns the format of the content of the file. It has no key if the path gives the key. */
+    public FileFormat format() {
+        return format;
+    }
+
+    /**
+     * Returns a record with these fields after its own. Its value must be a JSON object, unless there are no fields.
+     *
+     * @throws BadFormat if the record has one of the fields with another value
+     */
+    public Parsed addTo(Parsed record) throws BadFormat {
+        if (texts.isEmpty()) {
+            return record;
+        }
+        String object = new String(record.value(), UTF_8).strip();
+        StringBuilder json = new StringBuilder(object).deleteCharAt(object.length() - 1);
+        String comma = object.substring(1).stripLeading().equals("}") ? "" : ",";
+        for (var field : missingIn(object).entrySet()) {
+            json.append(comma).append(quoted(field.getKey())).append(':');
+            json.append(field.getValue().equals(NULL) ? "null" : quoted(field.getValue()));
+            comma = ",";
+        }
+        return new Parsed(
+                key == null ? record.key() : key.getBytes(UTF_8),
+                json.append('}').toString().getBytes(UTF_8));
+    }
+
+    private Map<String, String> missingIn(String object) throws BadFormat {
+        Map<String, String> missing = new LinkedHashMap<>(texts);
+        try (JsonParser parser = JsonTokens.parserOf(object)) {
+            parser.nextToken();
+            while (parser.nextValue() != JsonToken.END_OBJECT) {
+                String text = missing.remove(parser.currentName());
+                if (text != null && !text.equals(parser.hasToken(JsonToken.VALUE_NULL) ? NULL : parser.getText())) {
+                    throw new BadFormat(
+                            "has " + parser.currentName() + "=" + parser.getText() + ", but its path gives " + text
+                                    + "; set hive.partitioning=false, or another filename.field"
+                                    + Remedy.inJava("withHivePartitioning, withFileNameField"));
+                }
+                parser.skipChildren();
+            }
+            return missing;
+        } catch (IOException e) {
+            throw new BadFormat("exceeds a limit of the JSON parser: " + e.getMessage());
+        }
+    }
+
+    private static String quoted(String text) {
+        return new JsonValue(JsonToken.VALUE_STRING, text).json();
+    }
+}

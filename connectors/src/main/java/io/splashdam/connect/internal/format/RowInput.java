@@ -1,0 +1,46 @@
+package io.splashdam.connect.internal.format;
+
+import io.splashdam.connect.format.RecordFormat.BadFormat;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rows of one Parquet file. Used by one thread. */
+public interface RowInput {
+    /**
+     * Returns the next row as a JSON object in UTF-8, or null at the end of the file.
+     *
+     * @throws BadFormat if this row has no JSON. The next call returns the following row
+     * @throws Damaged if the rest of the file cannot be read
+     */
+    byte @Nullable [] next() throws IOException, BadFormat;
+
+    /** Opens files. The module {@code splashdam-parquet} provides this service. */
+    interface Factory {
+        /**
+         * Begins to read a file, which the caller closes.
+         *
+         * @param skippedRows the number of rows before the first one that is returned
+         * @throws Damaged if the file is not a complete Parquet file
+         */
+        RowInput open(FileChannel file, long skippedRows) throws IOException;
+    }
+
+    /** Thrown if the content of a file cannot be read. The message is the reason, in one line. */
+    final class Damaged extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final boolean isIncomplete;
+
+        /** Creates the exception. */
+        public Damaged(String reason, boolean isIncomplete, @Nullable Throwable cause) {
+            super(reason, cause);
+            this.isIncomplete = isIncomplete;
+        }
+
+        /** Returns true if the file begins like Parquet but has no end, so that it may still be written. */
+        public boolean isIncomplete() {
+            return isIncomplete;
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.splashdam.connect.internal.http.sink;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.splashdam.connect.internal.parse.JsonText;
+import java.nio.charset.StandardCharsets;
+
+/** Parses and writes JSON trees. Pure. */
+final class JsonTrees {
+    private static final ObjectMapper MAPPER =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    private JsonTrees() {}
+
+    /** Parses one JSON value. Returns the missing node if the bytes are not exactly one value. */
+    static JsonNode parse(byte[] bytes) {
+        try {
+            return MAPPER.readTree(new String(bytes, StandardCharsets.UTF_8));
+        } catch (JsonProcessingException e) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    /** Returns JSON without its line ends. Returns other bytes unchanged. */
+    static byte[] oneLine(byte[] value) {
+        boolean hasLineEnd = Text.contains(value, '\n') || Text.contains(value, '\r');
+        return hasLineEnd && !parse(value).isMissingNode() ? JsonText.compact(value) : value;
+    }
+
+    /** Returns the node as JSON in one line. */
+    static byte[] bytes(JsonNode node) {
+        return node.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    static JsonNode tree(Object value) {
+        return MAPPER.valueToTree(value);
+    }
+}

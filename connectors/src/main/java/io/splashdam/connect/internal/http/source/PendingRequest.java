@@ -1,0 +1,35 @@
+package io.splashdam.connect.internal.http.source;
+
+import io.splashdam.broker.console.Page;
+import io.splashdam.pipeline.connector.SourceRecord;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the records of a request that has no response yet. Thread-safe. */
+final class PendingRequest {
+    /** The approximate size of the objects that hold a record. */
+    private static final int RECORD_OVERHEAD_BYTES = 96;
+
+    final List<SourceRecord> records;
+    final Consumer<Page> respond;
+
+    /** The memory that the records take. */
+    final long bytes;
+
+    /** Fails when the request has waited for too long. Completing it cancels the timer, which refers to the records. */
+    final CompletableFuture<Boolean> timer = new CompletableFuture<>();
+
+    PendingRequest(List<SourceRecord> records, Consumer<Page> respond) {
+        this.records = records;
+        this.respond = respond;
+        this.bytes = records.stream()
+                .mapToLong(record -> RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value()))
+                .sum();
+    }
+
+    private static long length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+}

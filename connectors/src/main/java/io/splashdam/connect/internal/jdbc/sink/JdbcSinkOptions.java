@@ -1,0 +1,38 @@
+package io.splashdam.connect.internal.jdbc.sink;
+
+import io.splashdam.connect.internal.jdbc.sql.DatabaseClient;
+import java.util.List;
+
+/** Holds the settings of {@code JdbcSink}, which documents them. */
+record JdbcSinkOptions(
+        DatabaseClient database,
+        String table,
+        List<String> columns,
+        List<String> keyColumns,
+        boolean usesRecordKey,
+        String offsetTable,
+        boolean createsTable,
+        boolean addsColumns,
+        boolean ownsTable) {
+    JdbcSinkOptions withTable(String other) {
+        return withTarget(database, other, offsetTable);
+    }
+
+    JdbcSinkOptions withTarget(DatabaseClient otherDatabase, String otherTable, String otherOffsetTable) {
+        return new JdbcSinkOptions(
+                otherDatabase,
+                otherTable,
+                columns,
+                keyColumns,
+                usesRecordKey,
+                otherOffsetTable,
+                createsTable,
+                addsColumns,
+                ownsTable);
+    }
+
+    /** Returns the name of the target in messages. */
+    String system() {
+        return "table " + table;
+    }
+}

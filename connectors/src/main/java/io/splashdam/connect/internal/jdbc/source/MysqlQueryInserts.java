@@ -1,0 +1,71 @@
+package io.splashdam.connect.internal.jdbc.source;
+
+import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
+import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
+import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches a query of MySQL, and the table from which it takes its ids (ADR 233). The query alone does not show an open insert whose
+ * row meets a join or a condition only later in its transaction. Owned by the thread of the connector's task.
+ */
+record MysqlQueryInserts(MysqlInserts query, MysqlInserts table) implements OpenInserts {
+    private static final Logger log = LoggerFactory.getLogger(MysqlQueryInserts.class);
+
+    /** Watches only the query if its ids are not a column of one table. */
+    static OpenInserts of(Connection connection, DatabaseTable query, DatabaseColumn id, int maxRows)
+            throws SQLException {
+        var ofQuery = new MysqlInserts(query.name(), query.sql(), id.quoted(), maxRows);
+        // The server names the table of a column only if the query has no alias.
+        String withoutAlias = query.sql().substring(0, query.sql().lastIndexOf(')') + 1);
+        int index = query.columns().indexOf(id) + 1;
+        try (Statement select = connection.createStatement();
+                ResultSet none = select.executeQuery(withoutAlias + " LIMIT 0")) {
+            ResultSetMetaData origin = none.getMetaData();
+            String table = quoted(origin.getCatalogName(index)) + "." + quoted(origin.getTableName(index));
+            String column = quoted(origin.getColumnName(index));
+            select.execute("SELECT " + column + " FROM " + table + " WHERE 1 = 0");
+            return new MysqlQueryInserts(ofQuery, new MysqlInserts(query.name(), table, column, maxRows));
+        } catch (SQLException e) {
+            if (SqlFailure.isRetriable(e)) {
+                throw e;
+            }
+            log.warn(
+                    "{}: {} is not a column of one table, so a row is missed if it meets the query only seconds after its insert;"
+                            + " select the column of the table as it is, or use a timestamp column and timestamp.delay.ms",
+                    query.name(),
+                    id.name());
+            return ofQuery;
+        }
+    }
+
+    private static String quoted(@Nullable String name) {
+        return DatabaseColumn.quoted(name == null ? "" : name, "`");
+    }
+
+    /** The table is examined last, so it has all ids that the query has shown. */
+    @Override
+    public @Nullable String completeUpTo(Connection connection, @Nullable String position) throws SQLException {
+        String ofQuery = query.completeUpTo(connection, position);
+        String ofTable = table.completeUpTo(connection, position);
+        if (ofQuery == null || !table.hasMore()) {
+            return ofQuery;
+        }
+        return ofTable == null
+                ? null
+                : new BigDecimal(ofQuery).min(new BigDecimal(ofTable)).toPlainString();
+    }
+
+    @Override
+    public boolean withholdsFirstRows() {
+        return query.withholdsFirstRows() || table.withholdsFirstRows();
+    }
+}

@@ -1,0 +1,74 @@
+package io.splashdam.connect.internal.jdbc.sql;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/** Prepares connections to SQLite, so that connectors and other programs can share a file (ADR 155). */
+final class SqliteFile {
+    static final String PREFIX = "jdbc:sqlite:";
+
+    private static final String LIBRARY_DIRECTORY = "org.sqlite.tmpdir";
+
+    private static boolean isLoaded;
+
+    private SqliteFile() {}
+
+    /** Returns the default properties of the driver. A source changes nothing, because the file is not its own. */
+    static Map<String, String> defaults(boolean isWriting, int timeoutMs) {
+        String timeout = Integer.toString(timeoutMs);
+        return isWriting ? Map.of("busy_timeout", timeout, "journal_mode", "WAL") : Map.of("busy_timeout", timeout);
+    }
+
+    /** Synchronized, because SQLite refuses one of two connections that switch a file to WAL at the same time. */
+    static synchronized Connection connect(Driver driver, String url, Properties properties, boolean isWriting)
+            throws IOException, SQLException {
+        if (!isLoaded && System.getProperty(LIBRARY_DIRECTORY) == null) {
+            loadLibrary(driver);
+            isLoaded = true;
+        }
+        if (isWriting) {
+            createDirectory(url);
+        }
+        return driver.connect(url, properties);
+    }
+
+    /** Returns the file of a URL, unless the URL names a database in memory or has the form of a URI. */
+    static Optional<File> file(String url) {
+        String name = url.substring(PREFIX.length()).split("\\?", -1)[0];
+        return name.startsWith(":") || name.startsWith("file:") ? Optional.empty() : Optional.of(new File(name));
+    }
+
+    private static void createDirectory(String url) throws IOException {
+        File directory = file(url).map(File::getParentFile).orElse(null);
+        if (directory != null && !directory.isDirectory()) {
+            Files.createDirectories(directory.toPath());
+        }
+    }
+
+    /**
+     * Loads the native library from a directory that is deleted at once. The driver itself would leave a copy in the
+     * temporary directory whenever the process is killed.
+     */
+    private static void loadLibrary(Driver driver) throws IOException, SQLException {
+        Path directory = Files.createTempDirectory("splashdam-sqlite");
+        System.setProperty(LIBRARY_DIRECTORY, directory.toString());
+        try {
+            driver.connect(PREFIX + ":memory:", new Properties()).close();
+        } finally {
+            System.clearProperty(LIBRARY_DIRECTORY);
+            // Failures are ignored: Windows cannot delete a library that is in use.
+            try (Stream<Path> files = Files.list(directory)) {
+                Stream.concat(files, Stream.of(directory)).map(Path::toFile).forEach(File::delete);
+            }
+        }
+    }
+}

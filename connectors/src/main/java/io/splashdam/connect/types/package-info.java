@@ -1,7 +1,0 @@
-/**
- * Creates connectors from the keys of a pipeline. Only this package depends on all connectors. It has no state.
- */
-@NullMarked
-package io.splashdam.connect.types;
-
-import org.jspecify.annotations.NullMarked;
