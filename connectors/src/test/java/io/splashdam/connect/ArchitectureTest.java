@@ -2,26 +2,77 @@ package io.splashdam.connect;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 @AnalyzeClasses(packages = "io.splashdam.connect", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    @ArchTest
-    static final ArchRule packagesHaveNoCycles =
-            slices().matching("io.splashdam.connect.(*)..").should().beFreeOfCycles();
+    private static final String[] FORMATS = {
+        "io.splashdam.connect.format..",
+        "io.splashdam.connect.internal.format..",
+        "io.splashdam.connect.internal.parse.."
+    };
+
+    /** Puts the API of a connector and its implementation into one slice. */
+    private static final SliceAssignment CONNECTORS = new SliceAssignment() {
+        private final Pattern name = Pattern.compile("io\\.splashdam\\.connect\\.(?:internal\\.)?(\\w+).*");
+
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            Matcher matcher = name.matcher(type.getPackageName());
+            return matcher.matches() ? SliceIdentifier.of(matcher.group(1)) : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "connectors";
+        }
+    };
 
     @ArchTest
-    static final ArchRule connectorsDoNotKnowEachOther = slices().matching("io.splashdam.connect.(*)..")
+    static final ArchRule packagesHaveNoCycles =
+            slices().matching("io.splashdam.connect.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule connectorsHaveNoCycles =
+            slices().assignedFrom(CONNECTORS).should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule connectorsDoNotKnowEachOther = slices().assignedFrom(CONNECTORS)
             .should()
             .notDependOnEachOther()
-            .ignoreDependency(resideInAnyPackage("..types"), resideInAnyPackage("io.splashdam.connect.."))
-            .ignoreDependency(resideInAnyPackage("io.splashdam.connect.."), resideInAnyPackage("..format", "..table"));
+            .ignoreDependency(resideInAnyPackage("..internal.types"), resideInAnyPackage("io.splashdam.connect.."))
+            .ignoreDependency(
+                    resideInAnyPackage("io.splashdam.connect.."),
+                    resideInAnyPackage(FORMATS).or(resideInAnyPackage("..internal.table")));
+
+    @ArchTest
+    static final ArchRule implementationsDoNotKnowTheirApi = noClasses()
+            .that(resideInAnyPackage("..connect.internal..").and(not(resideInAnyPackage("..internal.types"))))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("io.splashdam.connect.*").and(not(resideInAnyPackage(FORMATS))));
+
+    @ArchTest
+    static final ArchRule publicPackagesContainOnlyTheApi = classes()
+            .that()
+            .resideInAPackage("io.splashdam.connect.*")
+            .and()
+            .areTopLevelClasses()
+            .and()
+            .doNotHaveSimpleName("package-info")
+            .should()
+            .bePublic();
 
     @ArchTest
     static final ArchRule connectorsDoNotRunPipelines = noClasses()
@@ -36,7 +87,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule formatsArePure = noClasses()
             .that()
-            .resideInAPackage("io.splashdam.connect.format..")
+            .resideInAnyPackage(FORMATS)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.nio.file..", "java.net..", "org.slf4j..", "java.util.concurrent..");

@@ -1,9 +1,5 @@
 /**
- * Splits the text of files into records and parses them. All classes are pure.
- *
- * <pre>
- *   bytes ─ TextEncoding.end ─► bytes of one record ─ toUtf8, parse ─► key and value, or the reason for the rejection
- * </pre>
+ * Contains the formats in which the sources of {@code io.splashdam.connect.file} read files. All classes are immutable.
  */
 @NullMarked
 package io.splashdam.connect.format;

@@ -1,15 +1,7 @@
 /**
- * Reads and writes tables of databases through JDBC. The application provides the drivers.
- *
- * <pre>
- *   JdbcSource ─ rows in the order of a growing column ─► records; source offset: the column's value
- *   JdbcTableSource ─ all rows, compared with the last reading ─► changes; source offsets: a digest of each row
- *   JdbcSink:  records ─► rows ┐
- *              next offsets  ──┴─ one database transaction, rejected if a later instance has incremented the epoch
- *   a recalculation: TableOwnership decides; StagedReplacement or DirectReplacement replaces all rows at once
- * </pre>
- *
- * A connection belongs to the thread of its task and is not reused after a failure.
+ * Contains the connectors for tables of databases. {@link io.splashdam.connect.jdbc.JdbcSource} reads new rows,
+ * {@link io.splashdam.connect.jdbc.JdbcTableSource} compares whole tables, and {@link io.splashdam.connect.jdbc.JdbcSink} writes rows.
+ * The application provides the JDBC drivers. All classes are immutable.
  */
 @NullMarked
 package io.splashdam.connect.jdbc;

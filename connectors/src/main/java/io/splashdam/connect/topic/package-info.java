@@ -1,11 +1,5 @@
 /**
- * Copies topics of another cluster.
- *
- * <pre>
- *   their partition ─ RecordSource ─► unchanged records; source offset: the offset in the other cluster
- * </pre>
- *
- * An open source belongs to the thread of its task.
+ * Contains {@link io.splashdam.connect.topic.TopicSource}, which copies a topic of another cluster.
  */
 @NullMarked
 package io.splashdam.connect.topic;

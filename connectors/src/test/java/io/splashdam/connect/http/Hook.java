@@ -16,16 +16,16 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.serialization.Serdes;
 
 /** Sends requests to the source {@code orders} on a local port. A response is its status, a space and its body. */
-record Hook(int port) {
+public record Hook(int port) {
     private static final HttpClient CLIENT =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    static Hook onFreePort() {
+    public static Hook onFreePort() {
         return new Hook(FreePorts.next());
     }
 
     /** Returns the keys of the committed records of the topic {@code orders}. */
-    static List<String> keys(Splashdam log) {
+    public static List<String> keys(Splashdam log) {
         List<String> keys = new ArrayList<>();
         TopicReader.forEach(log, "orders", Serdes.String(), Serdes.String(), (key, value) -> keys.add(key));
         return keys;
@@ -39,24 +39,24 @@ record Hook(int port) {
         return records;
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + port;
     }
 
-    String url() {
+    public String url() {
         return "http://" + address() + "/sources/orders";
     }
 
     /** @param headers names and values in turn */
-    String post(String body, String... headers) {
+    public String post(String body, String... headers) {
         return send(body, headers).join();
     }
 
-    String post(byte[] body, String... headers) {
+    public String post(byte[] body, String... headers) {
         return send(body, headers).join();
     }
 
-    CompletableFuture<String> send(String body, String... headers) {
+    public CompletableFuture<String> send(String body, String... headers) {
         return send(body.getBytes(StandardCharsets.UTF_8), headers);
     }
 
@@ -71,7 +71,7 @@ record Hook(int port) {
     }
 
     /** Sends the lines of a head that Java's client would refuse, and returns the whole response. */
-    String raw(String body, String... head) throws IOException {
+    public String raw(String body, String... head) throws IOException {
         try (var socket = new Socket("127.0.0.1", port)) {
             String request = String.join("\r\n", head) + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));

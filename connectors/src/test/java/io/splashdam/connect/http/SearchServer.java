@@ -23,7 +23,7 @@ import java.util.zip.GZIPInputStream;
  * documents, returns a login page or half a response, and closes connections before or after it has stored the
  * documents.
  */
-final class SearchServer implements AutoCloseable {
+public final class SearchServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_REQUEST_BYTES = 4_000;
 
@@ -32,7 +32,7 @@ final class SearchServer implements AutoCloseable {
     private final HttpServer server;
     private double misbehaviour = 0.3;
 
-    SearchServer(Random random) throws IOException {
+    public SearchServer(Random random) throws IOException {
         this.random = random;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setExecutor(Executors.newCachedThreadPool());
@@ -40,11 +40,11 @@ final class SearchServer implements AutoCloseable {
         server.start();
     }
 
-    URI url() {
+    public URI url() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/_bulk");
     }
 
-    synchronized Map<String, String> documents() {
+    public synchronized Map<String, String> documents() {
         return new TreeMap<>(documents);
     }
 

@@ -19,13 +19,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Writes records to a sink as the connector's task does with {@code errors.tolerance=all}. */
-final class Delivery {
+public final class Delivery {
     static final TopicPartition PARTITION = new TopicPartition("rows", 0);
 
     private Delivery() {}
 
     /** Opens a new sink, as after a restart. */
-    static Sink open(JdbcSink sink) throws IOException {
+    public static Sink open(JdbcSink sink) throws IOException {
         return sink.open(new SinkConnector.Context("app-out", List.of(PARTITION), Map.of(), Map.of()));
     }
 
@@ -45,7 +45,7 @@ final class Delivery {
     }
 
     /** Returns records from pairs of key and value. */
-    static List<SinkRecord> keyed(String... keysAndValues) {
+    public static List<SinkRecord> keyed(String... keysAndValues) {
         List<SinkRecord> records = new ArrayList<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
             records.add(new SinkRecord(
@@ -80,19 +80,19 @@ final class Delivery {
         assertThat(changes.isEmpty() ? Map.of() : deliver(sink, changes)).isEmpty();
     }
 
-    static Map<Long, String> deliver(JdbcSink sink, List<SinkRecord> records) throws IOException {
+    public static Map<Long, String> deliver(JdbcSink sink, List<SinkRecord> records) throws IOException {
         try (Sink open = open(sink)) {
             return deliver(open, records);
         }
     }
 
     /** Writes the values as one batch. Returns the reasons for the rejected ones, by offset. */
-    static Map<Long, String> deliver(JdbcSink sink, String... values) throws IOException {
+    public static Map<Long, String> deliver(JdbcSink sink, String... values) throws IOException {
         return deliver(sink, records(values));
     }
 
     /** Writes the records, and repeats the call without the rejected ones until all others are written. */
-    static Map<Long, String> deliver(Sink sink, List<SinkRecord> records) throws IOException {
+    public static Map<Long, String> deliver(Sink sink, List<SinkRecord> records) throws IOException {
         Map<Long, String> rejected = new TreeMap<>();
         List<SinkRecord> left = new ArrayList<>(records);
         Map<TopicPartition, Long> next =

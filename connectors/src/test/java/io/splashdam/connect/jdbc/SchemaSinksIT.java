@@ -138,7 +138,8 @@ class SchemaSinksIT {
         copy(JdbcSink.into(database, "created").replacing("order_id").creatingTable(), ConnectSettings.defaults());
 
         try (Connection connection = database.client().connect()) {
-            assertThat(DatabaseTable.find(database.client(), connection, "created").columns())
+            assertThat(DatabaseTable.find(database.client(), connection, "created")
+                            .columns())
                     .extracting(DatabaseColumn::typeName)
                     .containsExactly((product.equals("postgres")
                                     ? "int8,numeric,timestamptz,date,timestamp,bytea"

@@ -83,7 +83,7 @@ class RecordTablesIT {
     }
 
     private List<String> warningsOf(PipelineBuilder pipeline, String word) throws InterruptedException {
-        Logger logger = (Logger) LoggerFactory.getLogger("io.splashdam.connect.jdbc");
+        Logger logger = (Logger) LoggerFactory.getLogger("io.splashdam.connect.internal.jdbc");
         ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
         logger.addAppender(log);

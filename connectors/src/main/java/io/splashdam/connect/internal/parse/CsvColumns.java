@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Holds the names of the columns of a file, and their JSON. Converts a record of {@code CsvLines} without decoding it, if its fields are
  * ASCII that JSON need not escape ("Connectors" in docs/internals/performance-notes.md). Immutable.
  */
-final class CsvColumns extends AbstractList<String> {
+public final class CsvColumns extends AbstractList<String> {
     private static final byte[] NULL = "null".getBytes(UTF_8);
 
     private final List<String> names;
@@ -36,13 +36,13 @@ final class CsvColumns extends AbstractList<String> {
     private final int overheadBytes;
 
     /** Holds the settings of {@code CsvLines} that concern the columns. */
-    record Settings(
+    public record Settings(
             @Nullable String key,
             List<String> nullTexts,
             @Nullable Locale locale,
             List<String> localeColumns) {}
 
-    <E extends Exception> CsvColumns(List<String> names, Settings format, Function<String, E> failure) throws E {
+    public <E extends Exception> CsvColumns(List<String> names, Settings format, Function<String, E> failure) throws E {
         String key = format.key();
         this.names = List.copyOf(names);
         this.keyColumn = key == null ? -1 : Keys.columnOf(key, names, failure);
@@ -81,16 +81,17 @@ final class CsvColumns extends AbstractList<String> {
     }
 
     /** Returns -1 if there is no key, or no column for it. */
-    int keyColumn() {
+    public int keyColumn() {
         return keyColumn;
     }
 
-    boolean hasNumbers(int column) {
+    public boolean hasNumbers(int column) {
         return numberColumns.get(column);
     }
 
     /** Returns the JSON number for a field of a column that {@link #hasNumbers}, and any other field as it is. */
-    <E extends Exception> @Nullable String convert(int column, String field, Function<String, E> failure) throws E {
+    public <E extends Exception> @Nullable String convert(int column, String field, Function<String, E> failure)
+            throws E {
         if (numbers == null || !hasNumbers(column)) {
             return field;
         }
@@ -107,7 +108,7 @@ final class CsvColumns extends AbstractList<String> {
      *
      * @param result creates the result from the key and the value
      */
-    <R> @Nullable R parse(byte[] record, char separator, BiFunction<byte @Nullable [], byte[], R> result) {
+    public <R> @Nullable R parse(byte[] record, char separator, BiFunction<byte @Nullable [], byte[], R> result) {
         if (!isPlain) {
             return null;
         }

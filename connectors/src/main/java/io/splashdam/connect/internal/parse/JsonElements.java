@@ -23,7 +23,7 @@ public final class JsonElements {
     }
 
     /** Implements {@code RecordFormat.end}. */
-    static int end(byte[] bytes, int from, int to) {
+    public static int end(byte[] bytes, int from, int to) {
         int start = isPlainLine(bytes, from, to) ? to : skip(" \t,[", bytes, from, to);
         if (start == to || bytes[start] != '{') {
             return LineEnds.next(bytes, from, to);
@@ -54,7 +54,7 @@ public final class JsonElements {
     }
 
     /** Returns true if a record ends before its object does. */
-    static boolean isUnclosed(byte[] record) {
+    public static boolean isUnclosed(byte[] record) {
         return objectEnd(record, 0, record.length) < 0;
     }
 

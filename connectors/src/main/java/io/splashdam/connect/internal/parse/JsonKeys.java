@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the key of a record by a path such as {@code repository.id}. Names may contain dots. If both {@code {"a.b":1}} and
  * {@code {"a":{"b":2}}} have a value, the longer name is used. Pure.
  */
-final class JsonKeys {
+public final class JsonKeys {
     private JsonKeys() {}
 
     /**
@@ -20,7 +20,7 @@ final class JsonKeys {
      * @param text the whole input of the parser
      * @return null if the path is null, or leads to no value or to JSON's null
      */
-    static <E extends Exception> byte @Nullable [] find(
+    public static <E extends Exception> byte @Nullable [] find(
             JsonParser parser, String text, @Nullable String path, Function<String, E> failure) throws IOException, E {
         byte[] key = null;
         int nameLength = 0;

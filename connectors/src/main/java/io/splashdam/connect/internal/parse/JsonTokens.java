@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the tokens of a JSON text. Pure. */
-final class JsonTokens {
+public final class JsonTokens {
     /** Otherwise the factory would keep the field names that clients have sent. */
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -15,12 +15,12 @@ final class JsonTokens {
 
     private JsonTokens() {}
 
-    static JsonParser parserOf(String text) throws IOException {
+    public static JsonParser parserOf(String text) throws IOException {
         return JSON.createParser(text.toCharArray());
     }
 
     /** Returns the names of the fields of an object, in their order. */
-    static List<String> namesOf(String object) throws IOException {
+    public static List<String> namesOf(String object) throws IOException {
         List<String> names = new ArrayList<>();
         try (JsonParser parser = parserOf(object)) {
             parser.nextToken();

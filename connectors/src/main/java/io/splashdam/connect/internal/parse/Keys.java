@@ -7,14 +7,15 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Finds and converts keys as a reader does it with fields. Pure. */
-final class Keys {
+public final class Keys {
     /** Matches the forms in which Python and Java print a whole double: 17.0 and 1.7E7. */
     private static final Pattern DOUBLE = Pattern.compile("-?(0|[1-9]\\d*)\\.0|-?[1-9]\\.\\d+E(\\d|1[0-5])");
 
     private Keys() {}
 
     /** Returns the index of the column with a name, or else of the one that differs only in case and separators, or else -1. */
-    static <E extends Exception> int columnOf(String name, List<String> columns, Function<String, E> failure) throws E {
+    public static <E extends Exception> int columnOf(String name, List<String> columns, Function<String, E> failure)
+            throws E {
         if (columns.contains(name)) {
             return columns.indexOf(name);
         }
@@ -29,7 +30,7 @@ final class Keys {
     }
 
     /** Returns the key for a value without quotes. pandas writes 17 as 17.0 if its column has a null. */
-    static String ofUnquoted(String text) {
+    public static String ofUnquoted(String text) {
         if (text.indexOf('.') < 0 || !DOUBLE.matcher(text).matches()) {
             return text;
         }

@@ -10,17 +10,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /** Decodes text strictly: invalid bytes are reported with their position instead of being replaced. */
-final class StrictText {
+public final class StrictText {
     /** Java decodes invalid bytes to this character, which may also occur in valid text. */
     private static final char REPLACEMENT = '\uFFFD';
 
     private StrictText() {}
 
-    static <E extends Exception> String decodeUtf8(byte[] bytes, Function<String, E> failure) throws E {
+    public static <E extends Exception> String decodeUtf8(byte[] bytes, Function<String, E> failure) throws E {
         return decode(bytes, StandardCharsets.UTF_8, failure);
     }
 
-    static <E extends Exception> String decode(byte[] bytes, Charset charset, Function<String, E> failure) throws E {
+    public static <E extends Exception> String decode(byte[] bytes, Charset charset, Function<String, E> failure)
+            throws E {
         // The String constructor is faster than a decoder (StrictTextBenchmark).
         String text = new String(bytes, charset);
         return text.indexOf(REPLACEMENT) < 0 ? text : decodeStrictly(bytes, charset, failure);

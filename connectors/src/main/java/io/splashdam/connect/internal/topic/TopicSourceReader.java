@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>The source offsets are the next offset of each partition. The topic's id is stored as well, under the name of the
  * topic, because the offsets are invalid after the topic was deleted and created again.
  */
-final class TopicSourceReader implements Source {
+public final class TopicSourceReader implements Source {
     private static final Logger log = LoggerFactory.getLogger(TopicSourceReader.class);
     private static final long WAIT_MS = 50;
 
@@ -52,7 +52,7 @@ final class TopicSourceReader implements Source {
     private int partitions;
     private long nextCheckMs;
 
-    TopicSourceReader(
+    public TopicSourceReader(
             LogClient logClient, String topic, int partitions, Map<String, String> committed, InstantSource clock)
             throws IOException {
         this.logClient = logClient;
@@ -184,7 +184,7 @@ final class TopicSourceReader implements Source {
     }
 
     /** Converts a failure of the other cluster, which may become available again. */
-    static RetriableFailure toRetriable(LogAccessFailure failure) {
+    public static RetriableFailure toRetriable(LogAccessFailure failure) {
         return new RetriableFailure(String.valueOf(failure.getMessage()), failure);
     }
 

@@ -6,8 +6,8 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.ParquetRows;
-import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.connect.format.WholeFiles;
+import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.pipeline.connector.SourceConnector;
 import java.io.File;
 import java.nio.charset.Charset;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param folder the folder to which a feed moves the files that it has read; null if they stay
  * @param moveTarget the location of {@code folder}
  */
-record DataFileOptions(
+public record DataFileOptions(
         Path path,
         Location location,
         @Nullable String glob,
@@ -98,7 +98,7 @@ record DataFileOptions(
     }
 
     /** A feed that moves its files passes on all their rows, because it has no earlier files to compare them with. */
-    boolean isTable() {
+    public boolean isTable() {
         return context.isTable() && folder == null;
     }
 
@@ -122,12 +122,12 @@ record DataFileOptions(
     }
 
     /** Returns the path with its glob. */
-    String pattern() {
+    public String pattern() {
         return pattern(location, glob);
     }
 
     /** Returns a location with a glob. */
-    static String pattern(Location location, @Nullable String glob) {
+    public static String pattern(Location location, @Nullable String glob) {
         String start = location.normalized();
         if (glob == null) {
             return start.isEmpty() ? "." : start;

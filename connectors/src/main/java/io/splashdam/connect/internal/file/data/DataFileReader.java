@@ -1,8 +1,8 @@
 package io.splashdam.connect.internal.file.data;
 
-import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.WholeFiles;
+import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SourceOutput;
 import java.io.IOException;

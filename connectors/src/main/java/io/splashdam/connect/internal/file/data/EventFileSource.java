@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *
  * A run to the end reads the files of one listing. It then compares them again, to notice an edit during the run.
  */
-final class EventFileSource implements Source {
+public final class EventFileSource implements Source {
     private static final Logger log = LoggerFactory.getLogger(EventFileSource.class);
 
     /** If a file has grown by this much since it was last read, its new lines are a load. */
@@ -83,7 +83,7 @@ final class EventFileSource implements Source {
     private boolean isLoading;
     private boolean hasEnded;
 
-    EventFileSource(DataFileOptions files, Map<String, String> committed, Runnable wakeUp) throws IOException {
+    public EventFileSource(DataFileOptions files, Map<String, String> committed, Runnable wakeUp) throws IOException {
         this.files = files;
         this.watch = new FileWatch(files);
         this.offsets = new EventOffsets(files, committed);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   #writer                       the {@link WriterId}
  * </pre>
  */
-final class EventOffsets {
+public final class EventOffsets {
     static final String LAST_READING = "#readings";
     private static final String FILE = "event-file:";
     private static final String EXPORT = "event-export:";
@@ -73,7 +73,7 @@ final class EventOffsets {
     }
 
     /** Returns an offset as the console shows it, or an empty string if it is not the position in a file of events. */
-    static String describe(String key, String offset, String unit) {
+    public static String describe(String key, String offset, String unit) {
         try {
             return key.startsWith(FILE)
                     ? key.substring(FILE.length()) + ", " + unit + " "

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Compares data files of events with the offsets of their source, and calculates the offsets for the user's two answers: reading
  * the files again, and accepting their edits. An instance serves one call.
  */
-final class EventReview {
+public final class EventReview {
     private final DataFileOptions files;
     private final Map<String, String> committed;
     private final FileListing listing;
@@ -24,7 +24,7 @@ final class EventReview {
     private final FileComparison comparison;
     private final List<String> edits = new ArrayList<>();
 
-    EventReview(DataFileOptions files, Map<String, String> committed) throws IOException {
+    public EventReview(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.committed = committed;
         this.offsets = new EventOffsets(files, committed);
@@ -40,7 +40,7 @@ final class EventReview {
         }
     }
 
-    InputReview review() throws IOException {
+    public InputReview review() throws IOException {
         WriterId writer = offsets.writer();
         List<String> obstacles = new ArrayList<>(offsets.foreign().obstacles());
         if (!edits.isEmpty()) {
@@ -129,7 +129,7 @@ final class EventReview {
     }
 
     /** Returns all offsets with which there are no edits. */
-    Map<String, String> accept() throws IOException {
+    public Map<String, String> accept() throws IOException {
         for (DataFile file : listing.files()) {
             if (!offsets.foreign().isEmpty()
                     || (files.isMirror() && comparison.edited().contains(file.name()))) {

@@ -2,9 +2,9 @@ package io.splashdam.connect.internal.file.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.connect.internal.file.data.DataFileReader.Result;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.ParquetRows;
+import io.splashdam.connect.internal.file.data.DataFileReader.Result;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SourceRecord;

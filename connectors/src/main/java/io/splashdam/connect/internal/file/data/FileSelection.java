@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Finds the paths that the path and the glob of {@link DataFileOptions} select. Immutable. */
-final class FileSelection {
+public final class FileSelection {
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
 
     /** Spark and Hadoop write their files into a folder with this name, and delete it when the job has ended. */
@@ -37,7 +37,7 @@ final class FileSelection {
     private final int maxDepth;
     private final boolean selectsUnderscores;
 
-    FileSelection(DataFileOptions files) {
+    public FileSelection(DataFileOptions files) {
         String glob = Objects.requireNonNullElse(files.glob(), "*");
         this.files = files;
         this.matcher = matcher(glob);
@@ -46,7 +46,7 @@ final class FileSelection {
     }
 
     /** Returns the index of the first name that has a wildcard, or -1 if there is none. */
-    static int globStart(String pattern) {
+    public static int globStart(String pattern) {
         Matcher wildcard = WILDCARD.matcher(pattern);
         if (!wildcard.find()) {
             return -1;
@@ -54,7 +54,7 @@ final class FileSelection {
         return pattern.replace(File.separatorChar, '/').lastIndexOf('/', wildcard.start()) + 1;
     }
 
-    static void checkGlob(String glob) {
+    public static void checkGlob(String glob) {
         try {
             var unused = matcher(glob);
         } catch (PatternSyntaxException e) {
@@ -70,7 +70,7 @@ final class FileSelection {
     }
 
     /** Fails if nothing is selected, unless a service can wait for the files of a glob or a directory. An inbox may be empty. */
-    void checkFirstStart() throws IOException {
+    public void checkFirstStart() throws IOException {
         // A bucket has no empty folders.
         boolean isDirectory = files.location().isFolder() || files.isInBucket();
         boolean mayWait =

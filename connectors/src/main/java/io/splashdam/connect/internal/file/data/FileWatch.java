@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Lists the selected files again and again, and tracks for how long each of them has been unchanged. Only the first listing
  * compares the time of a file with the clock, because file servers have their own clocks. Owned by one thread.
  */
-final class FileWatch {
+public final class FileWatch {
     /** With these pauses, a service spends only a small part of its time on checking many or large files. */
     private static final int FILES_PER_PAUSE_MS = 10;
 
@@ -33,7 +33,7 @@ final class FileWatch {
     private long listedMs;
     private long pauseMs;
 
-    FileWatch(DataFileOptions files) {
+    public FileWatch(DataFileOptions files) {
         this.files = files;
         this.selection = new FileSelection(files);
     }
@@ -44,12 +44,12 @@ final class FileWatch {
         return files.isOnce() || Math.abs(files.clock().millis() - listedMs) >= pauseMs;
     }
 
-    FileListing list() throws IOException {
+    public FileListing list() throws IOException {
         return list(List.of());
     }
 
     /** Lists the selected files and some others. */
-    FileListing list(List<Location> others) throws IOException {
+    public FileListing list(List<Location> others) throws IOException {
         long startMs = files.clock().millis();
         Map<String, Look> found = new HashMap<>();
         SortedMap<String, DataFile> byName = new TreeMap<>();

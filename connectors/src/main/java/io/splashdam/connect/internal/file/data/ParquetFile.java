@@ -21,7 +21,7 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the rows of an open Parquet file to a source's output. Owned by one thread. */
-final class ParquetFile implements AutoCloseable {
+public final class ParquetFile implements AutoCloseable {
     private final Location location;
     private final FileChannel channel;
 
@@ -45,7 +45,7 @@ final class ParquetFile implements AutoCloseable {
     }
 
     /** Loads the optional module that reads Parquet. */
-    static RowInput.Factory factory() throws IOException {
+    public static RowInput.Factory factory() throws IOException {
         return ServiceLoader.load(RowInput.Factory.class, ParquetFile.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(

@@ -1,9 +1,9 @@
 package io.splashdam.connect.internal.file.data;
 
 import io.splashdam.broker.storage.FileStamp;
+import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.internal.file.data.TableReading.Kind;
 import io.splashdam.connect.internal.file.data.TableReading.Phase;
-import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.internal.table.TableComparison;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Passes on the changes of the rows of data files. Decides when a {@link TableReading} begins: a service reads appended rows
  * at once, and other changes when all files have settled. Owned by the thread of the connector's task.
  */
-final class TableFileSource implements Source {
+public final class TableFileSource implements Source {
     private static final Logger log = LoggerFactory.getLogger(TableFileSource.class);
 
     /** Parsing the rows twice takes about this many times as long as a checksum of the files. */
@@ -40,7 +40,7 @@ final class TableFileSource implements Source {
     /** True until the topic has the rows that existed at the start, or the source has given up waiting for their writer. */
     private boolean isStarting = true;
 
-    TableFileSource(DataFileOptions files, Map<String, String> committed) throws IOException {
+    public TableFileSource(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.watch = new FileWatch(files);
         this.offsets = new TableOffsets(files, committed);

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *   table-feed       the latest change of a feed. Its topic may have rows that the files do not have
  * </pre>
  */
-final class TableOffsets {
+public final class TableOffsets {
     private static final String FILE = "table-file:";
     private static final String STATE = "table-state";
     private static final String REVISION = "table-revision";
@@ -48,7 +48,7 @@ final class TableOffsets {
     private final FilesPlace place;
     private @Nullable String state;
 
-    TableOffsets(DataFileOptions files, Map<String, String> committed) throws IOException {
+    public TableOffsets(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.complete = "complete " + RecordSettings.describe(files.format(), files.charset());
         this.committed = committed;
@@ -126,7 +126,7 @@ final class TableOffsets {
         return place.hasMoved() ? place.otherCopy(differing(measure(listing)), positions, listing) : List.of();
     }
 
-    InputReview review(FileListing listing) throws IOException {
+    public InputReview review(FileListing listing) throws IOException {
         List<String> obstacles = new ArrayList<>(foreign.obstacles());
         obstacles.addAll(listing.unfinishedJobs());
         obstacles.addAll(otherCopy(listing));
@@ -170,7 +170,7 @@ final class TableOffsets {
     }
 
     /** Returns all offsets without revisions. The source still passes on the changes that it has not read yet. */
-    Map<String, String> accept(FileListing listing) throws IOException {
+    public Map<String, String> accept(FileListing listing) throws IOException {
         Map<String, String> accepted = new HashMap<>(committed);
         accepted.remove(REVISION);
         if (files.isMirror()) {

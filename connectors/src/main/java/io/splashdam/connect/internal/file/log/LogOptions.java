@@ -6,5 +6,5 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** Holds the settings of {@code LogFiles}, which documents them. */
-record LogOptions(
+public record LogOptions(
         Path path, RecordSettings records, long rotationWaitMs, List<String> rotatedFiles, InstantSource clock) {}

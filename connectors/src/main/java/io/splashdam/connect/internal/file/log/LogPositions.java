@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * The position of the file that was last found at the path ends with {@code active} and the real name of that file.
  */
-final class LogPositions {
+public final class LogPositions {
     private static final String REAL_PATHS = "\tpath";
     private static final String GLOBS = "\trotated";
     private static final String REPEATS = "\trepeats";
@@ -89,12 +89,12 @@ final class LogPositions {
     }
 
     /** Returns true for the key of an offset that is not a position. */
-    static boolean isProperty(String key) {
+    public static boolean isProperty(String key) {
         return key.endsWith(REAL_PATHS) || key.endsWith(GLOBS) || key.endsWith(REPEATS);
     }
 
     /** Returns the offsets without the {@link RepeatedRecords}. */
-    static Map<String, String> withoutRepeats(Map<String, String> committed) {
+    public static Map<String, String> withoutRepeats(Map<String, String> committed) {
         Map<String, String> kept = new HashMap<>(committed);
         kept.keySet().removeIf(key -> key.endsWith(REPEATS));
         return kept;

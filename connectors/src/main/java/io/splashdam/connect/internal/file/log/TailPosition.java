@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
  * @param fingerprint the fingerprint of the decompressed content before {@code position}
  * @param missingSinceMs the time since which no file has this content, or -1 if the file exists
  */
-record TailPosition(Version file, long position, long line, State state, Fingerprint fingerprint, long missingSinceMs) {
-    enum State {
+public record TailPosition(
+        Version file, long position, long line, State state, Fingerprint fingerprint, long missingSinceMs) {
+    public enum State {
         /** The file may have more records. */
         READING,
         /** All records were read, including a last line without a line end. */
@@ -45,7 +46,7 @@ record TailPosition(Version file, long position, long line, State state, Fingerp
     }
 
     /** Parses the result of {@link #toString}. */
-    static TailPosition parse(String text) throws IOException {
+    public static TailPosition parse(String text) throws IOException {
         String[] words = text.split(" ", -1);
         try {
             long id = Long.parseLong(words[1]);

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Follows a log across its rotations. Reads the files that a {@link LogScan} has selected to their ends, keeps the last
  * one open, and scans again when the log may have been rotated.
  */
-final class TailSource implements Source {
+public final class TailSource implements Source {
     private static final Logger log = LoggerFactory.getLogger(TailSource.class);
 
     /** How often the source looks for late writes to rotated files while it reads the active file. */
@@ -74,7 +74,7 @@ final class TailSource implements Source {
         }
     }
 
-    TailSource(LogOptions tail, SourceConnector.Context context) throws IOException {
+    public TailSource(LogOptions tail, SourceConnector.Context context) throws IOException {
         this.tail = tail;
         this.isOnce = context.isOnce();
         this.name = tail.path().toString();
@@ -93,7 +93,7 @@ final class TailSource implements Source {
     }
 
     /** Returns true if records have been read twice, or if the next reading would repeat some. Changes nothing. */
-    static boolean hasRepeats(LogOptions tail, Map<String, String> committed) throws IOException {
+    public static boolean hasRepeats(LogOptions tail, Map<String, String> committed) throws IOException {
         String name = tail.path().toString();
         LogPositions positions = LogPositions.parse(name, committed);
         if (positions.all().isEmpty() || positions.repeats().isFound()) {

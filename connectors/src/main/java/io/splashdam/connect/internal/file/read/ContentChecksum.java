@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
  * Calculates a checksum of all bytes from the beginning of a file. It consists of two CRCs with different polynomials,
  * because processors have instructions for both, and 32 bits would be too few to identify files. Owned by one thread.
  */
-final class ContentChecksum {
+public final class ContentChecksum {
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final CRC32 first = new CRC32();
     private final CRC32C second = new CRC32C();
     private long length;
 
-    void update(byte[] bytes, int from, int count) {
+    public void update(byte[] bytes, int from, int count) {
         first.update(bytes, from, count);
         second.update(bytes, from, count);
         length += count;
     }
 
     /** Adds the content of a file up to a position. Returns false if the file ends or is damaged before it. */
-    boolean advanceTo(TextFile file, long position) throws IOException {
+    public boolean advanceTo(TextFile file, long position) throws IOException {
         byte[] bytes = new byte[(int) Math.min(BUFFER_BYTES, position - length)];
         try {
             while (length < position) {
@@ -43,16 +43,16 @@ final class ContentChecksum {
     }
 
     /** Returns the number of bytes that the checksum covers. */
-    long length() {
+    public long length() {
         return length;
     }
 
-    long value() {
+    public long value() {
         return first.getValue() << Integer.SIZE | second.getValue();
     }
 
     /** Returns the hash of a key or a value. It is 0 for null. */
-    static long hash(byte @Nullable [] bytes) {
+    public static long hash(byte @Nullable [] bytes) {
         if (bytes == null) {
             return 0;
         }

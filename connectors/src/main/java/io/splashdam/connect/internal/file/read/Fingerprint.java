@@ -14,8 +14,8 @@ import java.util.zip.ZipException;
  *
  * @param pieces the checksum of the piece that ends at each byte, in ascending order
  */
-record Fingerprint(TreeMap<Long, Long> pieces) {
-    static final Fingerprint EMPTY = new Fingerprint(new TreeMap<>());
+public record Fingerprint(TreeMap<Long, Long> pieces) {
+    public static final Fingerprint EMPTY = new Fingerprint(new TreeMap<>());
     static final int PIECE_BYTES = 1024;
     private static final int FIRST_END = 64;
     private static final int FACTOR = 4;
@@ -29,12 +29,12 @@ record Fingerprint(TreeMap<Long, Long> pieces) {
      * Computes the fingerprint of the present content of a file. A long gzip file is decompressed only until the
      * fingerprint is distinctive, and a damaged one only up to the damage.
      */
-    static Fingerprint sample(TextFile file) throws IOException {
+    public static Fingerprint sample(TextFile file) throws IOException {
         return sample(file, DISTINCTIVE_BYTES);
     }
 
     /** Computes a sample for which a gzip file is decompressed until at least {@code minBytes} are covered. */
-    static Fingerprint sample(TextFile file, long minBytes) throws IOException {
+    public static Fingerprint sample(TextFile file, long minBytes) throws IOException {
         if (!file.isCompressed()) {
             return of(file, file.storedBytes());
         }
@@ -115,7 +115,7 @@ record Fingerprint(TreeMap<Long, Long> pieces) {
     }
 
     /** Returns the number of bytes that this fingerprint covers. */
-    long length() {
+    public long length() {
         return pieces.isEmpty() ? 0 : pieces.lastKey();
     }
 
@@ -123,26 +123,26 @@ record Fingerprint(TreeMap<Long, Long> pieces) {
      * Returns true if several files cannot have this content in common. It is too long to be a header, and it does not
      * end in the NUL bytes that a truncation can leave at the beginning of each file.
      */
-    boolean isDistinctive() {
+    public boolean isDistinctive() {
         return length() >= DISTINCTIVE_BYTES && pieces.lastEntry().getValue() != HOLE_CRC;
     }
 
     /** Returns the pieces that are equal in both fingerprints. */
-    Fingerprint sharedWith(Fingerprint other) {
+    public Fingerprint sharedWith(Fingerprint other) {
         TreeMap<Long, Long> shared = new TreeMap<>(pieces);
         shared.entrySet().retainAll(other.pieces.entrySet());
         return new Fingerprint(shared);
     }
 
     /** Returns true if all pieces that both fingerprints have are equal. */
-    boolean agreesWith(Fingerprint other) {
+    public boolean agreesWith(Fingerprint other) {
         return pieces.entrySet().stream()
                 .allMatch(
                         piece -> piece.getValue().equals(other.pieces.getOrDefault(piece.getKey(), piece.getValue())));
     }
 
     /** Returns true if this fingerprint is not empty, and the file begins with its content. */
-    boolean isBeginningOf(TextFile file) throws IOException {
+    public boolean isBeginningOf(TextFile file) throws IOException {
         try {
             for (long end : pieces.keySet()) {
                 byte[] bytes = file.before(end, PIECE_BYTES);
@@ -175,7 +175,7 @@ record Fingerprint(TreeMap<Long, Long> pieces) {
      *
      * @throws NumberFormatException if the text has another format
      */
-    static Fingerprint parse(String text) {
+    public static Fingerprint parse(String text) {
         TreeMap<Long, Long> pieces = new TreeMap<>();
         for (String piece : text.isEmpty() ? new String[0] : text.split(",", -1)) {
             int colon = piece.indexOf(':');

@@ -1,13 +1,13 @@
 package io.splashdam.connect.internal.file.read;
 
-import io.splashdam.connect.internal.parse.JsonElements;
 import io.splashdam.connect.format.JsonLines;
-import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.format.RecordFormat.Parsed;
-import io.splashdam.connect.internal.format.TextEncoding;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.internal.format.PathFields;
+import io.splashdam.connect.internal.format.TextEncoding;
+import io.splashdam.connect.internal.parse.JsonElements;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.state.remedy.Remedy;
@@ -22,14 +22,14 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one open file from a position on. Owned by one thread. */
-final class RecordReader implements AutoCloseable {
+public final class RecordReader implements AutoCloseable {
     private static final int SHOWN_BYTES = 64 << 10;
     private static final String REPLACE =
             "; replace it with a complete copy, whose earlier lines can arrive a second time";
 
     private static final RecordFormat LINES = new TextLines(false);
 
-    enum Result {
+    public enum Result {
         /** There is more to read now. */
         MORE,
         /** The end of the file was reached. */
@@ -67,7 +67,7 @@ final class RecordReader implements AutoCloseable {
      *
      * @param known the fingerprint of the content before {@code position}
      */
-    RecordReader(TextFile file, RecordSettings settings, long position, long line, Fingerprint known)
+    public RecordReader(TextFile file, RecordSettings settings, long position, long line, Fingerprint known)
             throws IOException {
         this.file = file;
         this.fileName = file.location().name();
@@ -81,53 +81,53 @@ final class RecordReader implements AutoCloseable {
         this.mayHaveHole = buffer.isInHole();
     }
 
-    TextFile file() {
+    public TextFile file() {
         return file;
     }
 
     /** Returns the position after the last record that was passed on. */
-    long position() {
+    public long position() {
         return position;
     }
 
     /** Returns the next line, counted from 1. */
-    long line() {
+    public long line() {
         return line;
     }
 
     /** Returns the fingerprint of the content before {@link #position}. */
-    Fingerprint fingerprint() {
+    public Fingerprint fingerprint() {
         return fingerprint;
     }
 
     /** Lets the reader continue the checksum of the content before its position. Must be called before the first read. */
-    void continueChecksum(ContentChecksum before) {
+    public void continueChecksum(ContentChecksum before) {
         buffer.continueChecksum(before);
         checksum = before.value();
     }
 
     /** Lets each record have a {@link LineHeader} with a mark. */
-    void markWith(Supplier<String> next) {
+    public void markWith(Supplier<String> next) {
         marks = next;
     }
 
     /** Lets each record have the fields that the path of the file gives. */
-    void add(PathFields fields) {
+    public void add(PathFields fields) {
         pathFields = fields;
     }
 
     /** Returns the checksum of the bytes before {@link #position}, as they were when they were read. */
-    long checksum() {
+    public long checksum() {
         return checksum;
     }
 
     /** Returns the checksum that {@link #continueChecksum} has begun. Within a record that is too long, it is ahead of the position. */
-    ContentChecksum runningChecksum() {
+    public ContentChecksum runningChecksum() {
         return buffer.runningChecksum();
     }
 
     /** Returns true if a part of the file could not be read. It has been rejected. */
-    boolean isDamaged() {
+    public boolean isDamaged() {
         return isDamaged;
     }
 
@@ -136,7 +136,8 @@ final class RecordReader implements AutoCloseable {
      *
      * @param isComplete whether the file has stopped growing, so that a last line without a line end is a record
      */
-    Result read(SourceOutput output, String sourcePartition, long maxBytes, boolean isComplete) throws IOException {
+    public Result read(SourceOutput output, String sourcePartition, long maxBytes, boolean isComplete)
+            throws IOException {
         if (isDamaged) {
             return Result.END;
         }
@@ -306,16 +307,16 @@ final class RecordReader implements AutoCloseable {
     }
 
     /** Thrown if a file has no readable header, without which none of its records can be read. */
-    static final class BadHeader extends IOException {
+    public static final class BadHeader extends IOException {
         private static final long serialVersionUID = 1L;
 
-        BadHeader(String message) {
+        public BadHeader(String message) {
             super(message);
         }
     }
 
     /** Rejects each line from the position on, because the header cannot be read. */
-    void rejectLines(BadHeader cause) {
+    public void rejectLines(BadHeader cause) {
         format = new Unreadable("cannot be read because of " + cause.getMessage());
         hasColumns = true;
     }

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
  * @param maxRecordBytes the size above which a record is rejected
  */
-record RecordSettings(RecordFormat format, @Nullable Charset charset, int maxRecordBytes) {
-    static final int DEFAULT_MAX_RECORD_BYTES = 1 << 19;
+public record RecordSettings(RecordFormat format, @Nullable Charset charset, int maxRecordBytes) {
+    public static final int DEFAULT_MAX_RECORD_BYTES = 1 << 19;
     private static final int LARGEST_RECORD_BYTES = 1 << 28;
 
     /** Returns the settings that determine the records. Pipelines store this text, so it must stay the same in later versions. */
-    static String describe(FileFormat format, @Nullable Charset charset) {
+    public static String describe(FileFormat format, @Nullable Charset charset) {
         return "format=" + describe(format) + (charset == null ? "" : ", charset=" + charset.name());
     }
 
@@ -58,7 +58,7 @@ record RecordSettings(RecordFormat format, @Nullable Charset charset, int maxRec
         return key == null ? "" : ", key=" + key;
     }
 
-    static void checkMaxRecordBytes(int bytes) {
+    public static void checkMaxRecordBytes(int bytes) {
         if (bytes < 1 || bytes > LARGEST_RECORD_BYTES) {
             throw new IllegalArgumentException("max.record.bytes=" + bytes + ": expected 1 to " + LARGEST_RECORD_BYTES);
         }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * An open file whose content is read by position. Compressed files are recognized by their first bytes, and positions are those of the
  * decompressed content. Owned by one thread.
  */
-final class TextFile implements AutoCloseable {
+public final class TextFile implements AutoCloseable {
 
     private final Location location;
     private final SeekableByteChannel channel;
@@ -34,10 +34,10 @@ final class TextFile implements AutoCloseable {
     private @Nullable IOException failure;
 
     /** Thrown if the user has no permission to read a file. */
-    static final class Unreadable extends IOException {
+    public static final class Unreadable extends IOException {
         private static final long serialVersionUID = 1L;
 
-        Unreadable(AccessDeniedException cause) {
+        public Unreadable(AccessDeniedException cause) {
             super(cause.getFile() + " is not readable for this user; change its permissions", cause);
         }
     }
@@ -53,7 +53,7 @@ final class TextFile implements AutoCloseable {
      *
      * @throws RetriableFailure if the file no longer exists, because another one may replace it
      */
-    static TextFile open(Location location) throws IOException {
+    public static TextFile open(Location location) throws IOException {
         SeekableByteChannel channel = access(location, location::open);
         try {
             return access(location, () -> new TextFile(location, channel, Compression.of(channel)));
@@ -64,21 +64,21 @@ final class TextFile implements AutoCloseable {
     }
 
     /** Opens the file as it is stored, also when it is compressed. */
-    static TextFile openRaw(Location location) throws IOException {
+    public static TextFile openRaw(Location location) throws IOException {
         return ofRaw(location, access(location, location::open));
     }
 
     /** Takes over the channel of a file that is read as it is stored. */
-    static TextFile ofRaw(Location location, SeekableByteChannel channel) {
+    public static TextFile ofRaw(Location location, SeekableByteChannel channel) {
         return new TextFile(location, channel, null);
     }
 
-    interface Access<T> {
+    public interface Access<T> {
         T call() throws IOException;
     }
 
     /** Opens or reads a file, and explains why it is gone or unreadable. */
-    static <T> T access(Location location, Access<T> access) throws IOException {
+    public static <T> T access(Location location, Access<T> access) throws IOException {
         try {
             return access.call();
         } catch (NoSuchFileException e) {
@@ -92,17 +92,17 @@ final class TextFile implements AutoCloseable {
         return location;
     }
 
-    boolean isCompressed() {
+    public boolean isCompressed() {
         return compression != null;
     }
 
     /** Returns the number of bytes on the disk. */
-    long storedBytes() throws IOException {
+    public long storedBytes() throws IOException {
         return channel.size();
     }
 
     /** Returns true if a compressed file ended before its last block. It may still be being written. */
-    boolean isIncomplete() {
+    public boolean isIncomplete() {
         return isIncomplete;
     }
 
@@ -110,12 +110,12 @@ final class TextFile implements AutoCloseable {
      * Restricts reads of an uncompressed file to the content of a fingerprint. If the file loses that content, reads
      * return nothing and {@link #isTruncated} returns true. Null removes the restriction.
      */
-    void limitTo(@Nullable Fingerprint content) {
+    public void limitTo(@Nullable Fingerprint content) {
         limit = isCompressed() ? null : content;
     }
 
     /** Returns true if the file has more content than {@link #limitTo} allows to be read. */
-    boolean exceedsLimit() throws IOException {
+    public boolean exceedsLimit() throws IOException {
         Fingerprint content = limit;
         return content != null && storedBytes() > content.length();
     }
@@ -125,7 +125,7 @@ final class TextFile implements AutoCloseable {
     }
 
     /** Returns true if the file is intact and has no content at or after a position. */
-    boolean endsAt(long position) throws IOException {
+    public boolean endsAt(long position) throws IOException {
         try {
             return read(ByteBuffer.allocate(1), position) == 0 && !isIncomplete;
         } catch (ZipException e) {
@@ -138,7 +138,7 @@ final class TextFile implements AutoCloseable {
      *
      * @throws ZipException when a compressed file is damaged
      */
-    int read(ByteBuffer into, long position) throws IOException {
+    public int read(ByteBuffer into, long position) throws IOException {
         int before = into.position();
         Fingerprint content = limit;
         if (isCompressed()) {
@@ -225,7 +225,7 @@ final class TextFile implements AutoCloseable {
     }
 
     /** Returns up to {@code maxBytes} of the content before {@code position}, or fewer if the file is shorter. */
-    byte[] before(long position, int maxBytes) throws IOException {
+    public byte[] before(long position, int maxBytes) throws IOException {
         int length = (int) Math.min(maxBytes, position);
         ByteBuffer piece = ByteBuffer.allocate(length);
         int read = read(piece, position - length);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Wakes a source up when the operating system has reported writes to its files, and these writes have paused (ADR 195). The source
  * still polls, because many file systems report nothing. Owned by the thread of the source; another thread waits for the events.
  */
-final class WriteEvents implements AutoCloseable {
+public final class WriteEvents implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(WriteEvents.class);
 
     /** Writes with shorter pauses belong together, as those of a program that appends a whole file. */
@@ -37,17 +37,17 @@ final class WriteEvents implements AutoCloseable {
     private Set<WatchKey> directories = Set.of();
     private volatile Set<Path> realPaths = Set.of();
 
-    WriteEvents(Path path) {
+    public WriteEvents(Path path) {
         this.threadName = "file-events-" + path.getFileName();
     }
 
     /** Nothing is watched until this method has been called. */
-    void setWakeUp(Runnable action) {
+    public void setWakeUp(Runnable action) {
         wakeUp = action;
     }
 
     /** Replaces the watched files. */
-    void watch(List<Path> paths) {
+    public void watch(List<Path> paths) {
         Runnable action = wakeUp;
         Set<Path> wanted = paths.size() > MAX_FILES ? Set.of() : Set.copyOf(paths);
         if (action == null || (wanted.equals(files) && directories.stream().allMatch(WatchKey::isValid))) {

@@ -3,8 +3,8 @@ package io.splashdam.connect.internal.file.sink;
 import static java.util.stream.Collectors.joining;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.connect.internal.format.Columns;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.connect.internal.format.Columns;
 import java.util.HashMap;
 import java.util.Map;
 

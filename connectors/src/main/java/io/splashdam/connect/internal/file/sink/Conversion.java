@@ -3,11 +3,11 @@ package io.splashdam.connect.internal.file.sink;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.storage.DiskLocation;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.file.sink.FileSinkOptions.Format;
 import io.splashdam.connect.internal.file.sink.Written.Entry;
 import io.splashdam.connect.internal.format.Columns;
 import io.splashdam.connect.internal.format.CsvWriter;
-import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.format.RowWriter;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -23,7 +23,7 @@ import java.util.Set;
  * Writes all files of a sink again, to a hidden folder, and publishes them with a {@link FileSwap}. A file belongs to the
  * sink whose {@code .written-ID} names its topic.
  */
-final class FileReplacement implements ReplacingSink {
+public final class FileReplacement implements ReplacingSink {
     private final FileSinkOptions sink;
     private final List<String> formerIds;
     private final FileSinkLock lock;
@@ -47,7 +47,7 @@ final class FileReplacement implements ReplacingSink {
     }
 
     /** Implements {@link ReplacingSinkConnector#replacement}. */
-    static Replacement check(Location directory, Replacement.Request request) throws IOException {
+    public static Replacement check(Location directory, Replacement.Request request) throws IOException {
         Set<String> own = new HashSet<>();
         Map<String, String> otherWriters = new HashMap<>();
         // The files are listed first, because a running sink records a topic before its first file appears.
@@ -91,7 +91,7 @@ final class FileReplacement implements ReplacingSink {
         return new Replacement(Replacement.Kind.IMPOSSIBLE, text);
     }
 
-    static FileReplacement open(
+    public static FileReplacement open(
             FileSinkOptions sink,
             SinkConnector.Context context,
             Replacement.Request request,

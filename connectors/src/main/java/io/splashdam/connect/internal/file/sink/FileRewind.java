@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.storage.Location;
-import io.splashdam.connect.internal.file.sink.SinkFiles.Finished;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.connect.internal.file.sink.SinkFiles.Finished;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import java.io.IOException;
 import java.util.ArrayList;

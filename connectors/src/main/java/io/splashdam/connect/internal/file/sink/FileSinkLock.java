@@ -15,7 +15,7 @@ import java.util.Map;
  * Gives one writer the files of a sink in a directory. It keeps the open files and {@link Written}, because a disk and a bucket
  * differ in what they can make durable at once. Owned by one thread.
  */
-interface FileSinkLock extends AutoCloseable {
+public interface FileSinkLock extends AutoCloseable {
     /**
      * On a disk, fails while another writer has the lock. In a bucket, takes it away from that writer, which may be frozen.
      *

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param folders formats the timestamp of a record as the path of its folder; null if there are no folders
  */
-record FileSinkOptions(
+public record FileSinkOptions(
         Path directory,
         String extension,
         long rollBytes,
@@ -25,13 +25,13 @@ record FileSinkOptions(
         ZoneId zone,
         boolean skipsNullValues) {
     /** The content of the files. {@link Written} stores the names of these constants. */
-    enum Format {
+    public enum Format {
         TEXT,
         JSON,
         CSV,
         PARQUET;
 
-        boolean hasColumns() {
+        public boolean hasColumns() {
             return this == CSV || this == PARQUET;
         }
     }

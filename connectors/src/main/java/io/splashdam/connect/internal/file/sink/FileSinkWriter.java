@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.storage.Location;
+import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.file.sink.FileSinkOptions.Format;
 import io.splashdam.connect.internal.file.sink.Written.Entry;
 import io.splashdam.connect.internal.format.Columns;
-import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.pipeline.connector.BufferingSink;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.RejectedRecords;
@@ -37,7 +37,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes files that are complete as soon as they have their final names. Its {@link FileSinkLock} keeps the open files. */
-final class FileSinkWriter implements RewindableSink, BufferingSink {
+public final class FileSinkWriter implements RewindableSink, BufferingSink {
     private static final Logger log = LoggerFactory.getLogger(FileSinkWriter.class);
     private static final Pattern FILE_NAME = Pattern.compile("(.+?)-\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
 
@@ -64,7 +64,7 @@ final class FileSinkWriter implements RewindableSink, BufferingSink {
         this.rewind = new FileRewind(directory, id, lock);
     }
 
-    static FileSinkWriter open(FileSinkOptions sink, Location directory, SinkConnector.Context context)
+    public static FileSinkWriter open(FileSinkOptions sink, Location directory, SinkConnector.Context context)
             throws IOException {
         if (sink.format().hasColumns()) {
             // A missing module must be reported before a record is accepted.

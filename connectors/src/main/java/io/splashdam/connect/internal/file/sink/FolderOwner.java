@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /** Records in the file {@code .log-PIPELINE} from which log a pipeline has written its files (ADR 214). */
-record FolderOwner(Location directory, String pipeline) {
+public record FolderOwner(Location directory, String pipeline) {
     /** Implements {@code FileSink.owner}. */
-    Optional<String> find() throws IOException {
+    public Optional<String> find() throws IOException {
         Optional<String> recorded = recorded();
         return recorded.isPresent() && hasFiles() ? recorded : Optional.empty();
     }
 
     /** Implements {@code FileSink.setOwner}. On a disk, it fails while a sink of the former log is open. In a bucket, that sink loses its lock. */
-    void set(String log) throws IOException {
+    public void set(String log) throws IOException {
         // The sinks of a pipeline open at the same time, and would use the same temporary file.
         synchronized (FolderOwner.class) {
             Optional<String> recorded = recorded();

@@ -1,9 +1,9 @@
 package io.splashdam.connect.internal.file.sink;
 
-import io.splashdam.connect.internal.file.sink.FileSinkOptions.Format;
-import io.splashdam.connect.internal.format.Columns;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.connect.internal.file.sink.FileSinkOptions.Format;
+import io.splashdam.connect.internal.format.Columns;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.state.remedy.Remedy;
 import java.io.ByteArrayOutputStream;

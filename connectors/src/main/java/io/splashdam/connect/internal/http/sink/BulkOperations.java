@@ -10,18 +10,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Converts records to operations of the bulk API, with the settings of a {@code BulkIndex}, which documents them. Pure. */
-record BulkOperations(String index, boolean isKeyIgnored, NullValues nullValues, boolean isDataStream) {
+public record BulkOperations(String index, boolean isKeyIgnored, NullValues nullValues, boolean isDataStream) {
     private static final String TIMESTAMP = "@timestamp";
 
     /** Specifies how records without a value are handled. */
-    enum NullValues {
+    public enum NullValues {
         DELETE,
         IGNORE,
         FAIL
     }
 
     /** Returns true if records with the same key are written to the same document. */
-    boolean isKeyed() {
+    public boolean isKeyed() {
         return !isKeyIgnored && !isDataStream;
     }
 

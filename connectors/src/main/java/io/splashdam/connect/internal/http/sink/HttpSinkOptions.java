@@ -6,13 +6,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the settings of {@code HttpSink}, which documents them. */
-record HttpSinkOptions(
+public record HttpSinkOptions(
         Target target, Format format, @Nullable BulkOperations bulk, InstantSource clock) {
     /** Holds the settings of {@code HttpTarget}. */
-    record Target(URI url, Map<String, String> headers, boolean isCompressed, int timeoutMs) {}
+    public record Target(URI url, Map<String, String> headers, boolean isCompressed, int timeoutMs) {}
 
     /** Specifies the content of a request. */
-    enum Format {
+    public enum Format {
         SINGLE,
         LINES,
         BULK

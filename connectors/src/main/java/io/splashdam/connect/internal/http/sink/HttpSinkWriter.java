@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  * <p>After a temporary failure, writing continues at the first record of each partition that was not written. Records
  * that were written after it are sent again, in order, so that the last record of each key is always written last.
  */
-final class HttpSinkWriter implements Sink {
+public final class HttpSinkWriter implements Sink {
     private final HttpSinkOptions sink;
     private final @Nullable BulkOperations bulk;
     private final RequestSender requestSender;
 
-    HttpSinkWriter(HttpSinkOptions sink) {
+    public HttpSinkWriter(HttpSinkOptions sink) {
         this.sink = sink;
         this.bulk = sink.bulk();
         this.requestSender = new RequestSender(sink.target(), sink.clock());

@@ -5,7 +5,6 @@ import io.splashdam.broker.console.Request;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.format.RecordFormat.Parsed;
-import io.splashdam.connect.http.HttpSource;
 import io.splashdam.connect.internal.format.AddedFields;
 import io.splashdam.connect.internal.format.JsonValues;
 import io.splashdam.pipeline.ConnectorState;
@@ -19,8 +18,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Checks and parses the requests of an {@link HttpSource} on the threads of the server, and queues them. Thread-safe. */
-final class HttpReceiver implements Receiver {
+/** Checks and parses the requests of an {@code HttpSource} on the threads of the server, and queues them. Thread-safe. */
+public final class HttpReceiver implements Receiver {
     /** A body of 2 MiB could otherwise have a million records. */
     static final int MAX_RECORDS = 10_000;
 
@@ -32,7 +31,7 @@ final class HttpReceiver implements Receiver {
     private final Senders senders;
     private final RequestQueue queue;
 
-    HttpReceiver(Context context, @Nullable String key, KeptHeaders headers, Senders senders) {
+    public HttpReceiver(Context context, @Nullable String key, KeptHeaders headers, Senders senders) {
         this.context = context;
         this.key = key;
         this.headers = headers;

@@ -3,7 +3,6 @@ package io.splashdam.connect.internal.http.source;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.connect.http.HttpSource;
 import io.splashdam.connect.internal.format.AddedFields;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -18,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param headerOfField the name of the header for each field
  */
-record KeptHeaders(Map<String, String> headerOfField) {
-    static final KeptHeaders NONE = new KeptHeaders(Map.of());
+public record KeptHeaders(Map<String, String> headerOfField) {
+    public static final KeptHeaders NONE = new KeptHeaders(Map.of());
 
     /** The token of RFC 9110. */
     private static final Pattern NAME = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
@@ -27,8 +26,8 @@ record KeptHeaders(Map<String, String> headerOfField) {
     private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
     private static final String CLOUD_EVENTS = "ce-";
 
-    /** See {@link HttpSource#withHeader}. */
-    KeptHeaders with(String header, String field) {
+    /** See {@code HttpSource.withHeader}. */
+    public KeptHeaders with(String header, String field) {
         String setting = "header." + header + "=" + field;
         if (!NAME.matcher(header).matches() || field.isBlank()) {
             throw new IllegalArgumentException(

@@ -1,9 +1,8 @@
 package io.splashdam.connect.internal.http.source;
 
 import io.splashdam.broker.console.Page;
-import io.splashdam.connect.http.HttpSource;
 
-/** Creates the responses of an {@link HttpSource}. Each of them says whether the records were written. */
+/** Creates the responses of an {@code HttpSource}. Each of them says whether the records were written. */
 final class Responses {
     private static final long RETRY_AFTER_SECONDS = 1;
 

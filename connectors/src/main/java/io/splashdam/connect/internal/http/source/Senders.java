@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   otherwise                  programs on this machine
  * </pre>
  */
-final class Senders {
+public final class Senders {
     private static final String BEARER = "Bearer ";
     private static final Pattern TOKEN_IN_QUERY = Pattern.compile("(?:^|&)access_token=([^&]*)");
 
@@ -34,7 +34,8 @@ final class Senders {
     private final InstantSource clock;
     private final HttpUsers writers;
 
-    Senders(Receiver.Context context, @Nullable String token, @Nullable SignatureCheck signature, InstantSource clock) {
+    public Senders(
+            Receiver.Context context, @Nullable String token, @Nullable SignatureCheck signature, InstantSource clock) {
         this.context = context;
         this.token = token;
         this.signature = signature;

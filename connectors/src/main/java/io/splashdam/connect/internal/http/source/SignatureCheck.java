@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   STANDARD   webhook-signature: v1,BASE64 …         ID.TIME.BODY, with webhook-id and webhook-timestamp
  * </pre>
  */
-final class SignatureCheck {
+public final class SignatureCheck {
     /** The default of the libraries of Stripe and Standard Webhooks. A retry has a new time. */
     private static final long TOLERANCE_SECONDS = 300;
 
@@ -36,7 +36,7 @@ final class SignatureCheck {
     private final SecretKeySpec key;
 
     /** Specifies how a sender signs its requests. */
-    enum Scheme {
+    public enum Scheme {
         GITHUB,
         STRIPE,
         STANDARD
@@ -52,7 +52,7 @@ final class SignatureCheck {
     private record Claim(String prefix, @Nullable String time, List<String> signatures) {}
 
     /** See {@code HttpSource.withSignature}. */
-    SignatureCheck(Scheme scheme, @Nullable String secret) {
+    public SignatureCheck(Scheme scheme, @Nullable String secret) {
         if (secret == null || secret.isBlank()) {
             throw new IllegalArgumentException("secret is empty; expected the signing secret of the webhook");
         }

@@ -4,7 +4,7 @@ import io.splashdam.connect.internal.jdbc.sql.DatabaseClient;
 import java.util.List;
 
 /** Holds the settings of {@code JdbcSink}, which documents them. */
-record JdbcSinkOptions(
+public record JdbcSinkOptions(
         DatabaseClient database,
         String table,
         List<String> columns,

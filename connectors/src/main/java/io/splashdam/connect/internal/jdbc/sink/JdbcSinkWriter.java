@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes rows and offsets in one transaction of the database. Owned by the thread of the connector's task. */
-final class JdbcSinkWriter implements RowSink {
+public final class JdbcSinkWriter implements RowSink {
     private static final Logger log = LoggerFactory.getLogger(JdbcSinkWriter.class);
 
     private final JdbcSinkOptions sink;
@@ -41,7 +41,7 @@ final class JdbcSinkWriter implements RowSink {
         this.rows = new BatchWriter(sink, session, new Progress());
     }
 
-    static JdbcSinkWriter open(JdbcSinkOptions sink, SinkConnector.Context context) throws IOException {
+    public static JdbcSinkWriter open(JdbcSinkOptions sink, SinkConnector.Context context) throws IOException {
         SinkSession session = new SinkSession(sink.database());
         return sink.database().openTable(session.connection(), sink.table(), () -> {
             JdbcSinkWriter writer = new JdbcSinkWriter(sink, context.id(), session);

@@ -18,12 +18,12 @@ import java.util.function.Function;
  * Gives a load an empty copy of a sink's table in a temporary file of SQLite (ADR 209). The real file is only read. Sinks that
  * share a real file also share the temporary one. Owned by the thread of the command.
  */
-final class ScratchFile implements ScratchTarget {
+public final class ScratchFile implements ScratchTarget {
     private final JdbcSinkOptions real;
     private final JdbcSinkOptions scratch;
     private final SinkConnector connector;
 
-    ScratchFile(JdbcSinkOptions real, Path directory, Function<JdbcSinkOptions, SinkConnector> connectors) {
+    public ScratchFile(JdbcSinkOptions real, Path directory, Function<JdbcSinkOptions, SinkConnector> connectors) {
         DatabaseClient database = real.database();
         Path file = directory.resolve(TableName.hash(database.toString()) + ".db");
         String parameters = database.url().replaceFirst("^[^?]*", "");

@@ -15,14 +15,14 @@ import java.util.function.Function;
  * Gives a load an empty copy of a sink's table in the same schema, and a table of offsets of its own (ADR 209). Neither table
  * refers to a real object, so a killed load leaves nothing that affects real runs. Owned by the thread of the command.
  */
-final class ScratchTable implements ScratchTarget {
+public final class ScratchTable implements ScratchTarget {
     private final JdbcSinkOptions real;
     private final JdbcSinkOptions scratch;
     private final SinkConnector connector;
     private final String nameInSchema;
 
     /** The names depend only on the id of the sink, so that the next load finds the tables of a killed one. */
-    ScratchTable(JdbcSinkOptions real, String id, Function<JdbcSinkOptions, SinkConnector> connectors) {
+    public ScratchTable(JdbcSinkOptions real, String id, Function<JdbcSinkOptions, SinkConnector> connectors) {
         this.real = real;
         this.nameInSchema = "splashdam_perf_" + TableName.hash(id);
         this.scratch = real.withTarget(

@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Converts records to changes of a sink's table, as it was when it was found. Owned by the thread of the connector's task. */
-final class SinkTable {
+public final class SinkTable {
     private static final Logger log = LoggerFactory.getLogger(SinkTable.class);
 
     private final JdbcSinkOptions sink;
@@ -71,7 +71,8 @@ final class SinkTable {
     }
 
     /** Returns null if the sink has yet to create the table. Commits the open transaction. */
-    static @Nullable SinkTable find(JdbcSinkOptions sink, Connection connection) throws IOException, SQLException {
+    public static @Nullable SinkTable find(JdbcSinkOptions sink, Connection connection)
+            throws IOException, SQLException {
         DatabaseTable table = DatabaseTable.find(sink.database(), connection, sink.table(), sink.createsTable());
         SinkTable sinkTable = table == null ? null : new SinkTable(sink, table, connection);
         connection.commit();
@@ -98,11 +99,11 @@ final class SinkTable {
         return writer;
     }
 
-    boolean isIdempotent() {
+    public boolean isIdempotent() {
         return isIdempotent;
     }
 
-    List<String> keyFields() {
+    public List<String> keyFields() {
         return layout.keys().stream().map(layout.fields()::get).toList();
     }
 

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Records among the {@link TableClaims} from which log a pipeline has written the rows of a table (ADR 214). */
-record TableLog(JdbcSinkOptions sink, String pipeline) {
+public record TableLog(JdbcSinkOptions sink, String pipeline) {
     /** Implements {@code JdbcSink.owner}. */
-    Optional<String> find() throws IOException {
+    public Optional<String> find() throws IOException {
         if (sink.database().isMissingFile()) {
             return Optional.empty();
         }
@@ -28,7 +28,7 @@ record TableLog(JdbcSinkOptions sink, String pipeline) {
     }
 
     /** Implements {@code JdbcSink.setOwner}. */
-    void set(String log) throws IOException {
+    public void set(String log) throws IOException {
         try (SinkSession session = new SinkSession(sink.database())) {
             session.transact(() -> {
                 new SinkOffsets(sink, pipeline, session).create();

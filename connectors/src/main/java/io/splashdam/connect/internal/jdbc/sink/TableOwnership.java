@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a recalculation may replace the rows of a table, as the table was when this object was created. It
  * changes nothing. Owned by the thread of its session.
  */
-final class TableOwnership {
+public final class TableOwnership {
     private final JdbcSinkOptions sink;
     private final Replacement.Request request;
     private final SinkSession session;
@@ -47,7 +47,7 @@ final class TableOwnership {
     }
 
     /** Implements {@code JdbcSink.replacement}. */
-    static Replacement check(JdbcSinkOptions sink, Replacement.Request request) throws IOException {
+    public static Replacement check(JdbcSinkOptions sink, Replacement.Request request) throws IOException {
         if (sink.database().isMissingFile()) {
             return ofMissingTable(sink);
         }

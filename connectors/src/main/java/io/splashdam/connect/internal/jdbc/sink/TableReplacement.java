@@ -14,7 +14,7 @@ import java.util.Map;
  * Holds what both ways to replace a table share (ADR 186). Until the new rows are published, the table keeps its old rows and the
  * offsets that belong to them. Owned by the thread of the connector's task.
  */
-final class TableReplacement {
+public final class TableReplacement {
     final JdbcSinkOptions sink;
     final Replacement.Request request;
     final SinkSession session;
@@ -35,7 +35,7 @@ final class TableReplacement {
         this.topicIds = context.topicIds();
     }
 
-    static ReplacingSink open(JdbcSinkOptions sink, Replacement.Request request, SinkConnector.Context context)
+    public static ReplacingSink open(JdbcSinkOptions sink, Replacement.Request request, SinkConnector.Context context)
             throws IOException {
         SinkSession session = new SinkSession(sink.database());
         return sink.database().openTable(session.connection(), sink.table(), () -> {

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timestamp null if the source uses only the incrementing column
  */
-record JdbcPosition(@Nullable String timestamp, String incrementing) {
+public record JdbcPosition(@Nullable String timestamp, String incrementing) {
     private static final Pattern FORMAT = Pattern.compile("(?:time (.+) )?id (\\S.*)");
 
-    static @Nullable JdbcPosition parse(@Nullable String text, boolean hasTimestamp) throws IOException {
+    public static @Nullable JdbcPosition parse(@Nullable String text, boolean hasTimestamp) throws IOException {
         if (text == null) {
             return null;
         }
@@ -25,7 +25,7 @@ record JdbcPosition(@Nullable String timestamp, String incrementing) {
         throw ofAnotherMode(text);
     }
 
-    static IOException ofAnotherMode(String text) {
+    public static IOException ofAnotherMode(String text) {
         return new IOException("the source offset '" + text + "' was written with another configuration of the columns"
                 + " incrementing and timestamp; choose a new connector name to read the table from its beginning,"
                 + " which can repeat records");

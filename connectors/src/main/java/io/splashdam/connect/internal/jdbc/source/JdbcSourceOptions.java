@@ -6,7 +6,7 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the settings of {@code JdbcSource}, which documents them. */
-record JdbcSourceOptions(
+public record JdbcSourceOptions(
         DatabaseClient database,
         String table,
         String incrementing,

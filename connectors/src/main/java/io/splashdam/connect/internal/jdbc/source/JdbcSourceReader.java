@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Queries the rows after the last position, in order. Owned by the thread of the connector's task. */
-final class JdbcSourceReader implements Source {
+public final class JdbcSourceReader implements Source {
     private static final Logger log = LoggerFactory.getLogger(JdbcSourceReader.class);
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,18}");
     private static final int MAX_COUNT_SECONDS = 10;
@@ -62,7 +62,7 @@ final class JdbcSourceReader implements Source {
         }
     }
 
-    static JdbcSourceReader open(JdbcSourceOptions source, @Nullable JdbcPosition position, WriterId writer)
+    public static JdbcSourceReader open(JdbcSourceOptions source, @Nullable JdbcPosition position, WriterId writer)
             throws IOException {
         Connection connection = source.database().connectForText();
         return source.database().openTable(connection, source.table(), () -> {

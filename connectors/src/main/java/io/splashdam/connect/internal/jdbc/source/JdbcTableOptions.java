@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** Holds the settings of {@code JdbcTableSource}, which documents them. */
-record JdbcTableOptions(
+public record JdbcTableOptions(
         DatabaseClient database,
         String table,
         List<String> keyColumns,

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *                              ▲──── rows have changed ───┘
  * </pre>
  */
-final class JdbcTableReader implements Source {
+public final class JdbcTableReader implements Source {
     private static final Logger log = LoggerFactory.getLogger(JdbcTableReader.class);
 
     private static final int FETCH_ROWS = 1000;
@@ -96,8 +96,8 @@ final class JdbcTableReader implements Source {
         }
     }
 
-    static JdbcTableReader open(JdbcTableOptions source, boolean isLookup, TableComparison comparison, WriterId writer)
-            throws IOException {
+    public static JdbcTableReader open(
+            JdbcTableOptions source, boolean isLookup, TableComparison comparison, WriterId writer) throws IOException {
         Connection connection = source.database().connectForText();
         return source.database()
                 .openTable(

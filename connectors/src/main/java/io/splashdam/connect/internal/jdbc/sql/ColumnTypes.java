@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the types of new columns (ADR 157). */
-final class ColumnTypes {
+public final class ColumnTypes {
     /** A column of SQLite whose texts sort in the order of time, because the sink writes UTC as {@code +00:00}. */
-    static final String SQLITE_INSTANT = "TIMESTAMPTZ TEXT";
+    public static final String SQLITE_INSTANT = "TIMESTAMPTZ TEXT";
 
     /**
      * Tells 'a' from 'A' and from 'a ', which {@code utf8mb4_bin} would treat as the same key. MariaDB executes only the first
@@ -39,7 +39,7 @@ final class ColumnTypes {
     private ColumnTypes() {}
 
     /** Returns the type for a value without a schema or a class. JSON has one type of numbers, so 5 may be followed by 5.5. */
-    static FieldType infer(Object value, boolean isKey) {
+    public static FieldType infer(Object value, boolean isKey) {
         String text = value.toString();
         if (value instanceof Literal literal) {
             return literal.isBoolean()
@@ -56,7 +56,7 @@ final class ColumnTypes {
     }
 
     /** Returns a type that holds the values of two types. Null stands for no values. */
-    static @Nullable FieldType common(@Nullable FieldType one, @Nullable FieldType other) {
+    public static @Nullable FieldType common(@Nullable FieldType one, @Nullable FieldType other) {
         if (one == null || other == null || one.equals(other)) {
             return one == null ? other : one;
         }
@@ -71,7 +71,7 @@ final class ColumnTypes {
     }
 
     /** Returns the SQL for a type. */
-    static String sql(FieldType type, Dialect dialect, boolean isKey) {
+    public static String sql(FieldType type, Dialect dialect, boolean isKey) {
         String text = switch (dialect) {
             case H2 -> "VARCHAR";
             case MYSQL -> isKey ? "VARCHAR(255) COLLATE " + MYSQL_EXACT_COLLATION : "LONGTEXT";
@@ -123,7 +123,7 @@ final class ColumnTypes {
      *
      * @throws IOException with one line if it cannot
      */
-    static void checkType(DatabaseTable databaseTable, DatabaseColumn databaseColumn) throws IOException {
+    public static void checkType(DatabaseTable databaseTable, DatabaseColumn databaseColumn) throws IOException {
         boolean isWithoutText = databaseColumn.type() == Types.ARRAY
                 || databaseColumn.type() == Types.JAVA_OBJECT
                 || databaseColumn.typeName().startsWith("row(");

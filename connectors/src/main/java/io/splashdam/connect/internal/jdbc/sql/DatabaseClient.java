@@ -19,10 +19,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections with the settings of a {@code Database}, which documents them. Thread-safe. */
-record DatabaseClient(String url, Map<String, String> properties, int timeoutMs) {
+public record DatabaseClient(String url, Map<String, String> properties, int timeoutMs) {
     private static final Map<String, Lock> WRITE_LOCKS = new ConcurrentHashMap<>();
 
-    DatabaseClient {
+    public DatabaseClient {
         properties = Map.copyOf(properties);
     }
 
@@ -35,12 +35,12 @@ record DatabaseClient(String url, Map<String, String> properties, int timeoutMs)
     }
 
     /** Returns the kind of database with its name or its file, and without the host: {@code jdbc:postgresql:shop}. */
-    String name() {
+    public String name() {
         return url.startsWith(SqliteFile.PREFIX) ? toString() : toString().replaceFirst("//[^/]*/?", "");
     }
 
     /** Returns true if a connection would create a file of SQLite. */
-    boolean isMissingFile() {
+    public boolean isMissingFile() {
         return url.startsWith(SqliteFile.PREFIX)
                 && SqliteFile.file(url).filter(file -> !file.exists()).isPresent();
     }
@@ -49,14 +49,14 @@ record DatabaseClient(String url, Map<String, String> properties, int timeoutMs)
      * Returns the lock under which a sink changes rows. The sinks of a file take turns (ADR 155): SQLite's own lock
      * lets a busy sink starve the others, and H2 may save half of another transaction at a commit.
      */
-    Lock writeLock() {
+    public Lock writeLock() {
         return isH2File() || url.startsWith(SqliteFile.PREFIX)
                 ? WRITE_LOCKS.computeIfAbsent(toString(), file -> new ReentrantLock(true))
                 : new ReentrantLock();
     }
 
     /** Returns the name of the database or of its file, which stays the same if it moves to another host or directory. */
-    String nameWithoutHost() {
+    public String nameWithoutHost() {
         return toString().replaceFirst("^(jdbc:(?!sqlite:)[^/]*)//[^/]*", "$1").replaceFirst(".*[/:\\\\]", "");
     }
 
@@ -65,7 +65,7 @@ record DatabaseClient(String url, Map<String, String> properties, int timeoutMs)
     }
 
     /** Opens a connection for a sink. */
-    Connection connect() throws IOException {
+    public Connection connect() throws IOException {
         Connection connection = connect(Map.of(), true);
         try {
             configureForWriting(connection);
@@ -93,7 +93,7 @@ record DatabaseClient(String url, Map<String, String> properties, int timeoutMs)
      * Opens a connection on which {@code ResultSet.getString} returns the database's own text format. Queries are not
      * prepared on the server, because prepared queries fail after a column was added to the table.
      */
-    Connection connectForText() throws IOException {
+    public Connection connectForText() throws IOException {
         return connect(
                 url.startsWith("jdbc:postgresql:")
                         ? Map.of("binaryTransfer", "false", "prepareThreshold", "0")
@@ -102,12 +102,12 @@ record DatabaseClient(String url, Map<String, String> properties, int timeoutMs)
     }
 
     /** Creates the reader or writer of a table. */
-    interface TableOpener<T> {
+    public interface TableOpener<T> {
         T open() throws IOException, SQLException;
     }
 
     /** Runs the opener and commits its statements. Closes the connection after an SQL or I/O error. */
-    <T> T openTable(Connection connection, String table, TableOpener<T> opener) throws IOException {
+    public <T> T openTable(Connection connection, String table, TableOpener<T> opener) throws IOException {
         try {
             T opened = opener.open();
             connection.commit();

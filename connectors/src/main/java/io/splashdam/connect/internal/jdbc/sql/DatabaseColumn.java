@@ -14,9 +14,10 @@ import java.util.Locale;
  * @param typeName in lower case
  * @param scale number of digits for the fractional seconds of a timestamp
  */
-record DatabaseColumn(
+public record DatabaseColumn(
         String name, String quoted, int type, String typeName, int precision, int scale, boolean isNullable) {
-    static DatabaseColumn of(ResultSetMetaData columns, int index, String quote, Dialect dialect) throws SQLException {
+    public static DatabaseColumn of(ResultSetMetaData columns, int index, String quote, Dialect dialect)
+            throws SQLException {
         String name = columns.getColumnLabel(index);
         String typeName = columns.getColumnTypeName(index);
         // The TIMESTAMP of MySQL is an instant, although its drivers report it like a DATETIME.
@@ -31,29 +32,29 @@ record DatabaseColumn(
                 columns.isNullable(index) != ResultSetMetaData.columnNoNulls);
     }
 
-    static String quoted(String name, String quote) {
+    public static String quoted(String name, String quote) {
         return quote + name.replace(quote, quote + quote) + quote;
     }
 
     /** Returns true for PostgreSQL's type {@code money}, whose text format depends on the locale of the server. */
-    boolean isMoney() {
+    public boolean isMoney() {
         return typeName.equals("money");
     }
 
-    boolean hasTimeZone() {
+    public boolean hasTimeZone() {
         return type == Types.TIMESTAMP_WITH_TIMEZONE || typeName.equals("timestamptz");
     }
 
-    boolean isTemporal() {
+    public boolean isTemporal() {
         return typeName.startsWith("date") || typeName.startsWith("time") || typeName.startsWith("interval");
     }
 
     /** Returns true for booleans and bit strings. The drivers of MySQL also report {@code TINYINT(1)} in this way. */
-    boolean isBits() {
+    public boolean isBits() {
         return type == Types.BIT || type == Types.BOOLEAN || typeName.equals("bit");
     }
 
-    boolean isBinary() {
+    public boolean isBinary() {
         // H2 reports the type BINARY for a uuid.
         return !typeName.equals("uuid")
                 && (type == Types.BINARY

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param name as configured
  * @param sql the table's name in SQL statements: quoted identifiers, or a query in parentheses with its alias
  */
-record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColumn> columns) {
+public record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColumn> columns) {
     /**
      * Finds a table by a name such as {@code orders}, {@code public.Orders}, {@code order items} or {@code "a"."b.c"}.
      * The exact name takes precedence, then the name in the database's default case, then a table whose name differs
@@ -34,13 +34,14 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
      *
      * @throws IOException with one line if there is none
      */
-    static DatabaseTable find(DatabaseClient database, Connection connection, String name)
+    public static DatabaseTable find(DatabaseClient database, Connection connection, String name)
             throws IOException, SQLException {
         return Objects.requireNonNull(find(database, connection, name, false));
     }
 
     /** Finds a table. If it is optional, returns null if the database reports that it does not exist. */
-    static @Nullable DatabaseTable find(DatabaseClient database, Connection connection, String name, boolean isOptional)
+    public static @Nullable DatabaseTable find(
+            DatabaseClient database, Connection connection, String name, boolean isOptional)
             throws IOException, SQLException {
         String quote = connection.getMetaData().getIdentifierQuoteString().strip();
         boolean isPlain = !name.startsWith("(") && !quote.isEmpty() && !name.contains(quote);
@@ -127,7 +128,7 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
      * Returns the columns into which an insert writes NULL if it does not list them: they have no default, and are
      * neither identity nor generated columns. Returns no columns if that is unknown.
      */
-    Set<String> columnsWithoutDefault(Connection connection) throws SQLException {
+    public Set<String> columnsWithoutDefault(Connection connection) throws SQLException {
         if (dialect != Dialect.POSTGRESQL) {
             return Set.of();
         }
@@ -141,13 +142,13 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
     }
 
     /** Returns the columns of PostgreSQL that are {@code GENERATED ALWAYS AS IDENTITY}, and can therefore not be updated. */
-    Set<String> strictIdentities(Connection connection) throws SQLException {
+    public Set<String> strictIdentities(Connection connection) throws SQLException {
         String select = "SELECT attname FROM pg_attribute WHERE attrelid = CAST(? AS regclass) AND attidentity = 'a'";
         return dialect == Dialect.POSTGRESQL ? Set.copyOf(names(connection, select)) : Set.of();
     }
 
     /** Returns the columns that the database computes from other columns. */
-    Set<String> generatedColumns(Connection connection) throws SQLException {
+    public Set<String> generatedColumns(Connection connection) throws SQLException {
         // The column attgenerated does not exist before PostgreSQL 12.
         String select =
                 "SELECT attname FROM pg_attribute a WHERE attrelid = CAST(? AS regclass) AND to_jsonb(a) ->> 'attgenerated' <> ''";
@@ -165,25 +166,25 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
     }
 
     /** Returns the columns that MySQL sets to the time of each update. */
-    Set<String> timesOfChange(Connection connection) throws SQLException {
+    public Set<String> timesOfChange(Connection connection) throws SQLException {
         return columnsOfMysql(connection, "Extra LIKE '%on update%'");
     }
 
     /** Returns the columns of MySQL that treat some different texts as equal. Most binary collations ignore spaces at the end. */
-    Set<String> inexactTextColumns(Connection connection) throws SQLException {
+    public Set<String> inexactTextColumns(Connection connection) throws SQLException {
         return columnsOfMysql(
                 connection, "Type REGEXP '^[a-z]*(char|text)' AND `Collation` NOT REGEXP '(nopad|0900)_bin$'");
     }
 
     /** Returns the columns of SQLite that have the collation {@code NOCASE} in a unique index. */
-    Set<String> columnsWithoutCase(Connection connection) throws SQLException {
+    public Set<String> columnsWithoutCase(Connection connection) throws SQLException {
         String select = "SELECT c.name FROM pragma_index_list(?) i, pragma_index_xinfo(i.name) c"
                 + " WHERE i.\"unique\" AND c.key AND c.name IS NOT NULL AND UPPER(c.coll) = 'NOCASE'";
         return dialect == Dialect.SQLITE ? Set.copyOf(names(connection, select)) : Set.of();
     }
 
     /** Returns the columns of MySQL that an insert may omit without failing, and without using up a value of a counter. */
-    Set<String> omittableColumns(Connection connection) throws SQLException {
+    public Set<String> omittableColumns(Connection connection) throws SQLException {
         return columnsOfMysql(
                 connection,
                 "(`Null` = 'YES' OR `Default` IS NOT NULL OR Extra LIKE '% GENERATED%') AND Extra NOT LIKE '%auto_increment%'");
@@ -203,7 +204,7 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
     }
 
     /** Returns true if a unique index of MySQL has exactly these columns. */
-    boolean hasUniqueIndex(Connection connection, Set<String> names) throws SQLException {
+    public boolean hasUniqueIndex(Connection connection, Set<String> names) throws SQLException {
         Map<String, Set<String>> indexes = new HashMap<>();
         try (Statement statement = connection.createStatement();
                 ResultSet parts = statement.executeQuery("SHOW INDEX FROM " + sql + " WHERE Non_unique = 0")) {
@@ -219,14 +220,14 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
      * Returns true for an ordinary table of PostgreSQL without rules, policies, partitions or triggers. Foreign keys and
      * deferrable constraints have triggers too.
      */
-    boolean isPlain(Connection connection) throws SQLException {
+    public boolean isPlain(Connection connection) throws SQLException {
         String select = "SELECT relname FROM pg_class WHERE oid = CAST(? AS regclass) AND relkind = 'r'"
                 + " AND NOT (relhasrules OR relrowsecurity OR relhassubclass OR relhastriggers)";
         return !names(connection, select).isEmpty();
     }
 
     /** Returns the names of the columns of the primary key. Empty if there is none. */
-    List<String> primaryKey(Connection connection) throws SQLException {
+    public List<String> primaryKey(Connection connection) throws SQLException {
         if (dialect == Dialect.POSTGRESQL) {
             // This driver does not report the schema of a result's columns.
             return names(
@@ -251,7 +252,7 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
     }
 
     /** Returns true if the database can provide a value of the primary key, so that a record without it inserts a row. */
-    boolean canGenerateKey(Connection connection) throws SQLException, IOException {
+    public boolean canGenerateKey(Connection connection) throws SQLException, IOException {
         List<String> key = primaryKey(connection);
         if (dialect == Dialect.POSTGRESQL) {
             return !columnsWithoutDefault(connection).containsAll(key);
@@ -300,7 +301,7 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
         }
     }
 
-    List<String> columnNames() {
+    public List<String> columnNames() {
         return columns.stream().map(DatabaseColumn::name).toList();
     }
 
@@ -309,7 +310,7 @@ record DatabaseTable(String name, String sql, Dialect dialect, List<DatabaseColu
      *
      * @throws IOException with one line if there is none, or more than one
      */
-    DatabaseColumn column(String wanted) throws IOException {
+    public DatabaseColumn column(String wanted) throws IOException {
         List<String> names = columnNames();
         int index = new JsonRow(names).index(wanted);
         if (index >= 0 && Collections.frequency(names, names.get(index)) == 1) {

@@ -5,14 +5,14 @@ import java.sql.SQLException;
 import java.util.Locale;
 
 /** The databases that differ from the SQL standard in features that the connectors use. */
-enum Dialect {
+public enum Dialect {
     POSTGRESQL,
     MYSQL,
     H2,
     SQLITE,
     OTHER;
 
-    static Dialect of(Connection connection) throws SQLException {
+    public static Dialect of(Connection connection) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
         if (product.contains("postgresql")) {
             return POSTGRESQL;

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Classifies the errors of databases and formats them as messages of one line. */
-final class SqlFailure {
+public final class SqlFailure {
     private static final int MAX_MESSAGE_LENGTH = 2_000;
 
     /**
@@ -30,7 +30,7 @@ final class SqlFailure {
 
     private SqlFailure() {}
 
-    static IOException of(DatabaseClient database, String what, SQLException failure) {
+    public static IOException of(DatabaseClient database, String what, SQLException failure) {
         String message = database + ": " + what + ": " + line(failure);
         return isRetriable(failure) ? new RetriableFailure(message, failure) : new IOException(message, failure);
     }
@@ -40,7 +40,7 @@ final class SqlFailure {
      * standby, the transaction was aborted by a deadlock or a serialization failure, or a lock or a resource is not
      * available.
      */
-    static boolean isRetriable(SQLException failure) {
+    public static boolean isRetriable(SQLException failure) {
         return any(failure, SqlFailure::isRetriableState);
     }
 
@@ -71,7 +71,7 @@ final class SqlFailure {
      * statement does not match the schema, which can also happen within a trigger. Any other error is attributed to a
      * row if the row fails on its own.
      */
-    static boolean isUnrelatedToRow(SQLException failure) {
+    public static boolean isUnrelatedToRow(SQLException failure) {
         return any(failure, e -> isRetriableState(e) || isOfSchemaOrFiles(e));
     }
 
@@ -118,7 +118,7 @@ final class SqlFailure {
     }
 
     /** Returns the database's message with its details, as one line. */
-    static String line(SQLException failure) {
+    public static String line(SQLException failure) {
         SQLException next = failure instanceof BatchUpdateException ? next(failure) : null;
         String message = (next == null ? failure : next).getMessage();
         if (message == null) {

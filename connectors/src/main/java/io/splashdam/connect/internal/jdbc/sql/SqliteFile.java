@@ -13,8 +13,8 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 /** Prepares connections to SQLite, so that connectors and other programs can share a file (ADR 155). */
-final class SqliteFile {
-    static final String PREFIX = "jdbc:sqlite:";
+public final class SqliteFile {
+    public static final String PREFIX = "jdbc:sqlite:";
 
     private static final String LIBRARY_DIRECTORY = "org.sqlite.tmpdir";
 
