@@ -2,7 +2,7 @@ package io.splashdam.app;
 
 import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.Terminal;
-import io.splashdam.state.remedy.Audience;
+import io.splashdam.streams.engine.remedy.Audience;
 import java.util.Set;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;
 

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline;
 
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.KafkaStreams;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,8 @@ public record PipelineSummary(
         /** Returns the line of the summary. */
         @Override
         public String toString() {
-            return name + ": " + records + " results of old input not sent; " + Remedy.resend(name) + " sends them";
+            return name + ": " + records + " results of old input not sent; " + PipelineRemedies.resend(name)
+                    + " sends them";
         }
     }
 

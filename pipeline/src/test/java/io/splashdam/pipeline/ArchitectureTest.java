@@ -80,7 +80,8 @@ class ArchitectureTest {
         Set<String> unused = new TreeSet<>(ENGINE_CLASSES);
         classes.forEach(from -> from.getDirectDependenciesFromSelf().forEach(dependency -> {
             String name = dependency.getTargetClass().getBaseComponentType().getName();
-            if (name.startsWith(ENGINE)) {
+            // Remedies are only texts, which all modules above the engine share.
+            if (name.startsWith(ENGINE) && !name.startsWith(ENGINE + "remedy.")) {
                 String topLevel = name.substring(ENGINE.length()).replaceFirst("[$].*", "");
                 unused.remove(topLevel);
                 if (!ENGINE_CLASSES.contains(topLevel)) {

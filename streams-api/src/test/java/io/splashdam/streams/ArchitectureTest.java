@@ -91,7 +91,8 @@ class ArchitectureTest {
             Set.of("engine.source", "engine.watermark"),
             Set.of("engine.topology"),
             Set.of("engine.serde"),
-            Set.of("engine.graph", "engine.metrics", "engine.values"));
+            Set.of("engine.graph", "engine.metrics", "engine.values"),
+            Set.of("engine.remedy"));
 
     @ArchTest
     static void packagesDependOnLowerLayersOnly(JavaClasses classes) {

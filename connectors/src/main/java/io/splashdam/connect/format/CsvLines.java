@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.connect.internal.parse.CsvColumns;
 import io.splashdam.connect.internal.parse.Keys;
 import io.splashdam.connect.internal.parse.StrictText;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -240,9 +240,10 @@ public record CsvLines(
 
     private BadFormat wrongCount(int fields, int columns) {
         String remedy = fields < columns
-                ? "to fill short rows with nulls, set csv.null.padding=true" + Remedy.inJava("withNullPadding")
+                ? "to fill short rows with nulls, set csv.null.padding=true"
+                        + PipelineRemedies.inJava("withNullPadding")
                 : "check csv.separator, or set csv.skip if the file begins with a title"
-                        + Remedy.inJava("withSkippedLines");
+                        + PipelineRemedies.inJava("withSkippedLines");
         return new BadFormat("has " + fields + " fields, but "
                 + (names.isEmpty() ? "the header names " : "csv.names has ") + columns + "; " + remedy);
     }
@@ -255,7 +256,7 @@ public record CsvLines(
         if (column < 0) {
             throw new BadFormat("the header has no column " + key + ", which is configured as the key; it has "
                     + String.join(", ", columns) + ". Set csv.skip for title lines, or csv.names if there is no header"
-                    + Remedy.inJava("withSkippedLines, withNames"));
+                    + PipelineRemedies.inJava("withSkippedLines, withNames"));
         }
         String text = orEmpty(fields.get(column));
         boolean isText = quoted.get(column) && !columns.hasNumbers(column);

@@ -6,7 +6,7 @@ import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.plugin.PluginErrors;
 import io.splashdam.pipeline.internal.plugin.PluginWorker;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.metrics.InputLags;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -124,7 +124,7 @@ final class Monitor implements AutoCloseable {
                 TargetState state = herder.configs().targetState(sink.connector());
                 if (state == TargetState.PAUSED || state == TargetState.STOPPED) {
                     throw new ConnectException(sink + " is " + state
-                            + " and has records left; " + Remedy.SERVE
+                            + " and has records left; " + PipelineRemedies.SERVE
                             + ", and continue it with `splashdam connectors --resume "
                             + sink.connector() + "`");
                 }

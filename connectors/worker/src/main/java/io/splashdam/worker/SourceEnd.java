@@ -2,7 +2,7 @@ package io.splashdam.worker;
 
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.plugin.PluginWorker;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -89,7 +89,7 @@ final class SourceEnd {
         TargetState state = herder.configs().targetState(source.connector());
         if (state == TargetState.PAUSED || state == TargetState.STOPPED) {
             throw new ConnectException(source + " is " + state
-                    + " and may have records left; " + Remedy.SERVE
+                    + " and may have records left; " + PipelineRemedies.SERVE
                     + ", and continue it with `splashdam connectors --resume "
                     + source.connector() + "`");
         }

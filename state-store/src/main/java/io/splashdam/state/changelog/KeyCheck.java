@@ -6,7 +6,6 @@ import static io.splashdam.state.StoreShape.Kind.WINDOW;
 import io.splashdam.state.StateException;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.state.remedy.Remedy;
 import java.nio.ByteBuffer;
 
 /**
@@ -79,7 +78,7 @@ final class KeyCheck {
     private StateException otherKind(String found) {
         return new StateException("The changelog of store " + store.name() + " contains " + found
                 + ", but the topology now has a " + name(store.shape().kind())
-                + " with this name. Let the store start empty with another name, or use " + Remedy.START_AGAIN);
+                + " with this name. Let the store start empty with another name, or reset the application");
     }
 
     private static String name(StoreShape.Kind kind) {

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -119,7 +119,7 @@ public final class Columns {
         Columns columns = changed == null ? this : new Columns(changed, isTyped);
         if (columns.choices.isEmpty() || columns.choices.size() > MAX_COLUMNS) {
             throw new BadFormat("would give the files " + columns.choices.size() + " columns, but 1 to " + MAX_COLUMNS
-                    + " are possible; use format=json" + Remedy.inJava("FileSink.as"));
+                    + " are possible; use format=json" + PipelineRemedies.inJava("FileSink.as"));
         }
         return columns;
     }
@@ -147,7 +147,7 @@ public final class Columns {
                     + ", which its column of the type "
                     + types.get(0) + " cannot hold; declare a type that can, as in types=" + name + ":"
                     + first(narrow(name, ANY, value)) + ", and use a new directory if its files must have equal types"
-                    + Remedy.inJava("FileSink.withType"));
+                    + PipelineRemedies.inJava("FileSink.withType"));
         }
         return left;
     }

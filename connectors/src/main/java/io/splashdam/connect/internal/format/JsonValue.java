@@ -12,7 +12,7 @@ import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.parse.StrictText;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.values.InstantText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,7 +51,7 @@ record JsonValue(JsonToken token, String text) {
         try (JsonParser in = JSON.createParser(json)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadFormat("is not a JSON object, whose fields could be columns; use format=text"
-                        + Remedy.inJava("FileSink.as"));
+                        + PipelineRemedies.inJava("FileSink.as"));
             }
             for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
                 JsonToken token = in.nextToken();

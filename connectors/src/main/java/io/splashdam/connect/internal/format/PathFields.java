@@ -10,7 +10,7 @@ import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.internal.parse.JsonTokens;
 import io.splashdam.connect.internal.parse.Keys;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.serde.FieldNames;
 import java.io.IOException;
 import java.util.HexFormat;
@@ -104,7 +104,7 @@ public final class PathFields {
                     throw new BadFormat(
                             "has " + parser.currentName() + "=" + parser.getText() + ", but its path gives " + text
                                     + "; set hive.partitioning=false, or another filename.field"
-                                    + Remedy.inJava("withHivePartitioning, withFileNameField"));
+                                    + PipelineRemedies.inJava("withHivePartitioning, withFileNameField"));
                 }
                 parser.skipChildren();
             }

@@ -3,7 +3,7 @@ package io.splashdam.connect.internal.parse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -98,7 +98,7 @@ public final class CsvColumns extends AbstractList<String> {
         String number = numbers.toJson(field);
         if (number == null && !field.isBlank()) {
             throw failure.apply(names.get(column) + " is \"" + field + "\", which is not a number of csv.locale="
-                    + locale + "; if it means null, add it to csv.nullstr" + Remedy.inJava("withNullTexts"));
+                    + locale + "; if it means null, add it to csv.nullstr" + PipelineRemedies.inJava("withNullTexts"));
         }
         return number;
     }

@@ -3,10 +3,10 @@ package io.splashdam.pipeline.internal.command;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.internal.recalculate.Refusals;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Words;
-import io.splashdam.state.remedy.Remedy;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -80,7 +80,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
             return;
         }
         if (plan.isRecalculatedAtStart()) {
-            out.println("A service does that only with " + Remedy.recalculate(true) + ".");
+            out.println("A service does that only with " + PipelineRemedies.recalculate(true) + ".");
         } else if (plan.refusal() == null) {
             out.println(Refusals.answers(List.of(), recalculation.obstacles()) + ".");
         }

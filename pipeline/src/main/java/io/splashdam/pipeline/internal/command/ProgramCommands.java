@@ -2,7 +2,7 @@ package io.splashdam.pipeline.internal.command;
 
 import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.Terminal;
-import io.splashdam.state.remedy.Audience;
+import io.splashdam.streams.engine.remedy.Audience;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector.Trait;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.row.TopicWriters;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.graph.WritersFirst;
 import io.splashdam.streams.engine.pipeline.RecordPaths;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
@@ -307,8 +307,8 @@ public final class PartGraph {
     public PartGraph once() {
         for (PluginDefinition plugin : plugins()) {
             if (PluginDefinition.isIceberg(plugin.config())) {
-                throw new IllegalArgumentException(
-                        plugin + ": its offsets do not show when its tables have the records; " + Remedy.SERVE);
+                throw new IllegalArgumentException(plugin
+                        + ": its offsets do not show when its tables have the records; " + PipelineRemedies.SERVE);
             }
         }
         return map(part -> part instanceof ConnectorDefinition connector ? connector.once() : part);

@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.internal.metadata;
 
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +53,6 @@ public record Arrival(String clusterId, Map<String, Topic> topics, Set<String> g
                 : Optional.of(new PipelineException(
                         PipelineException.Reason.CONFLICT,
                         "the move of pipeline " + pipelineId + " to this cluster has not finished; repeat "
-                                + Remedy.move()));
+                                + PipelineRemedies.move()));
     }
 }

@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.internal.metadata;
 
 import io.splashdam.pipeline.PipelineException;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.util.Optional;
 
 /**
@@ -22,6 +22,6 @@ public record Departure(String clusterId) {
         return new PipelineException(
                 PipelineException.Reason.CONFLICT,
                 "pipeline " + pipelineId + " has moved from this log to the cluster with the id " + clusterId
-                        + "; run it there, with " + Remedy.onCluster());
+                        + "; run it there, with " + PipelineRemedies.onCluster());
     }
 }

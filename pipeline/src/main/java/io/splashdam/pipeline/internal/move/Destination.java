@@ -5,9 +5,9 @@ import io.splashdam.pipeline.internal.expiry.BrokerRetention;
 import io.splashdam.pipeline.internal.metadata.Arrival;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.reset.Journal;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ final class Destination {
 
     private static PipelineException refusal(List<String> taken, List<String> otherGroups) {
         String skips = otherGroups.stream()
-                .map(group -> Remedy.skipGroup(group).toString())
+                .map(group -> PipelineRemedies.skipGroup(group).toString())
                 .collect(Collectors.joining(" and "));
         return new PipelineException(
                 PipelineException.Reason.CONFLICT,

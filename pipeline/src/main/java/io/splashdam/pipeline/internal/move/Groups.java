@@ -4,11 +4,11 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.metadata.MovedOffsets;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.reset.Report;
 import io.splashdam.pipeline.internal.reset.Request;
 import io.splashdam.pipeline.internal.task.SinkProgress;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.ArrayList;
@@ -80,7 +80,8 @@ final class Groups {
             if (!ids.contains(id)) {
                 throw new PipelineException(
                         PipelineException.Reason.NOT_FOUND,
-                        Remedy.skipGroup(id) + ": expected one of the groups of other programs, which are " + ids);
+                        PipelineRemedies.skipGroup(id) + ": expected one of the groups of other programs, which are "
+                                + ids);
             }
         }
     }
@@ -225,7 +226,7 @@ final class Groups {
                     PipelineException.Reason.CONFLICT,
                     "share group " + id
                             + " has members on the new cluster, or you may not change it; stop them, or add "
-                            + Remedy.skipGroup(id));
+                            + PipelineRemedies.skipGroup(id));
         }
     }
 }

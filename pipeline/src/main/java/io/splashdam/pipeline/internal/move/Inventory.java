@@ -8,11 +8,11 @@ import io.splashdam.pipeline.internal.graph.UnknownApplication;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.pause.PausedParts;
 import io.splashdam.pipeline.internal.provenance.Provenance;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.reset.Journal;
 import io.splashdam.pipeline.internal.reset.Request;
 import io.splashdam.pipeline.internal.reset.TopicOwners;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,8 @@ final class Inventory {
         for (String topic : added) {
             if (!staying.contains(topic)) {
                 throw new PipelineException(
-                        PipelineException.Reason.NOT_FOUND, Remedy.moveTopic(topic) + ": there is no such topic");
+                        PipelineException.Reason.NOT_FOUND,
+                        PipelineRemedies.moveTopic(topic) + ": there is no such topic");
             }
         }
         topics.addAll(added);

@@ -11,15 +11,16 @@ import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
 import io.splashdam.pipeline.internal.move.PartitionWriter.Writers;
 import io.splashdam.pipeline.internal.provenance.TargetOwner;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.reread.InputTopic;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.reset.Report;
 import io.splashdam.pipeline.internal.reset.Request;
 import io.splashdam.pipeline.internal.reset.Stopped;
 import io.splashdam.pipeline.internal.runtime.OwnRetention;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +141,7 @@ final class Move {
             }
         }
         for (String group : groups.running()) {
-            String text = "group " + group + " has members; stop them, or add " + Remedy.skipGroup(group);
+            String text = "group " + group + " has members; stop them, or add " + PipelineRemedies.skipGroup(group);
             if (!operation.isDryRun()) {
                 throw new PipelineException(Reason.CONFLICT, text);
             }
@@ -182,7 +183,7 @@ final class Move {
         List<String> staying = inventory.stayingTopics();
         if (!staying.isEmpty()) {
             report.note("the topics " + staying + " stay in the old log; to move one of them, add "
-                    + Remedy.moveTopic(staying.get(0)));
+                    + PipelineRemedies.moveTopic(staying.get(0)));
         }
         if (Objects.requireNonNull(request.definition()).settings().broker().containsKey("schemas.listener")) {
             report.note("the schemas stay in the old log, and the records need their ids; keep its broker running as"
@@ -230,7 +231,7 @@ final class Move {
             throw new PipelineException(
                     Reason.CONFLICT,
                     "the old log was used during the move: " + String.join(", ", changed)
-                            + "; stop all its clients, and repeat " + Remedy.move());
+                            + "; stop all its clients, and repeat " + PipelineRemedies.move());
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.internal.pause;
 
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.metrics.ThisProcess;
 import io.splashdam.streams.engine.operator.FailedRecord;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +47,8 @@ record Pause(
         String skip = record == null
                 ? ""
                 : "To move the record to topic " + part.deadLetterTopic() + " and continue, use the console or "
-                        + Remedy.SKIP + ". ";
-        return skip + "When the cause is removed, use " + Remedy.RESUME + ", or start again";
+                        + PipelineRemedies.SKIP + ". ";
+        return skip + "When the cause is removed, use " + PipelineRemedies.RESUME + ", or start again";
     }
 
     PauseLog.Entry entry() {

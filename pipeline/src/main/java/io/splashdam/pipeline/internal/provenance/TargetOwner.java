@@ -8,7 +8,7 @@ import io.splashdam.pipeline.internal.metadata.Departure;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +120,6 @@ public record TargetOwner(PipelineRecords records) {
                 "pipeline " + records.pipelineId() + " has written " + targets
                         + " from another log (data directory or cluster).\n"
                         + "To keep those results, start with the log that wrote them. To replace them with those of this log, which may lack older input, use "
-                        + Remedy.takeOver(names));
+                        + PipelineRemedies.takeOver(names));
     }
 }

@@ -11,7 +11,7 @@ import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.provenance.Reason;
 import io.splashdam.pipeline.internal.reset.Stopped;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,8 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.provenance.Cause;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -31,12 +32,12 @@ public final class Refusals {
     }
 
     static String answers(List<String> reread, List<Obstacle> obstacles, boolean isService) {
-        String accept = "To keep the present results, use " + Remedy.ACCEPT;
+        String accept = "To keep the present results, use " + PipelineRemedies.ACCEPT;
         if (!obstacles.stream().allMatch(Obstacle::canBeAllowed)) {
             return accept;
         }
         List<String> names = obstacles.stream().map(Obstacle::name).distinct().toList();
-        Remedy command = Remedy.recalculate(reread, names, isService);
+        Remedy command = PipelineRemedies.recalculate(reread, names, isService);
         return (names.isEmpty() ? "To calculate the results again, use " : "To recalculate anyway, use ") + command
                 + ". " + accept;
     }
@@ -45,7 +46,7 @@ public final class Refusals {
     static PipelineException blocked(Review review, boolean isService) {
         List<Difference> blocking = review.differences(cause -> cause.kind() == Difference.Kind.BLOCKED);
         String remedy = review.has(cause -> cause == Cause.UNFINISHED)
-                ? "Finish it with " + Remedy.recalculate(isService)
+                ? "Finish it with " + PipelineRemedies.recalculate(isService)
                 : answers(review.editedFeeds().stream().map(Part::id).toList(), List.of(), isService);
         return new PipelineException(
                 PipelineException.Reason.CONFLICT, "the pipeline cannot continue:\n" + reasons(blocking) + remedy);
@@ -87,7 +88,7 @@ public final class Refusals {
                 PipelineException.Reason.INCOMPLETE,
                 "the results count records twice:\n" + reasons(repeats)
                         + "Each run to the end fails until you do that, or keep the present results with "
-                        + Remedy.ACCEPT);
+                        + PipelineRemedies.ACCEPT);
     }
 
     private static String reasons(List<Difference> differences) {

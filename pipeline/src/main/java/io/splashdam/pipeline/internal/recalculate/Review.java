@@ -18,6 +18,7 @@ import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.provenance.Reason;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.reread.InputTopic;
 import io.splashdam.pipeline.internal.reread.Origin;
 import io.splashdam.pipeline.internal.reread.OriginComparison;
@@ -27,7 +28,6 @@ import io.splashdam.pipeline.internal.runtime.InputKinds;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.pipeline.internal.task.SourceOffsets.Committed;
 import io.splashdam.pipeline.internal.task.TopicHistory;
-import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -335,7 +335,7 @@ final class Review {
                 .filter(part -> inputKinds.rows().contains(topicOf(part).name()))
                 .collect(Collectors.toMap(Part::id, part -> {
                     String text = "its new and changed rows apply from now on; to apply them to all events, use "
-                            + Remedy.reread(part.id());
+                            + PipelineRemedies.reread(part.id());
                     return difference(part, new Reason(Cause.CHANGED, text));
                 }));
     }

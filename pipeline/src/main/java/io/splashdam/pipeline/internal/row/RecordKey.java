@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,7 +89,7 @@ public final class RecordKey {
             throw new BadRowException(
                     "the key is binary, so it does not name a row; write keys as text, as JSON or with a schema,"
                             + " or name the class of a number with key.class"
-                            + Remedy.inJava("sink(topic, sink, Long.class, Row.class)"));
+                            + PipelineRemedies.inJava("sink(topic, sink, Long.class, Row.class)"));
         }
         Map<String, @Nullable Object> fields = fields(key);
         @Nullable Object[] values = names.absent();
@@ -124,6 +124,6 @@ public final class RecordKey {
     public static BadRowException missing(String column) {
         return new BadRowException("the value has no field " + column + ", which belongs to the key of the row;"
                 + " to take it from the key of the record, set key.columns and pk.mode=record_key"
-                + Remedy.inJava("replacingByRecordKey"));
+                + PipelineRemedies.inJava("replacingByRecordKey"));
     }
 }

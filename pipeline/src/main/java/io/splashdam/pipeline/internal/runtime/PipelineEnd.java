@@ -2,7 +2,7 @@ package io.splashdam.pipeline.internal.runtime;
 
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PartGraph;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -181,7 +181,7 @@ final class PipelineEnd implements AutoCloseable {
             throw LogAccessFailure.otherInstance(
                     "Another instance of " + parts.id()
                             + " keeps running, so this one cannot close the open windows. Stop it and"
-                            + " run this one again, or end " + Remedy.KEEP_WINDOWS,
+                            + " run this one again, or end " + PipelineRemedies.KEEP_WINDOWS,
                     null);
         }
         return false;

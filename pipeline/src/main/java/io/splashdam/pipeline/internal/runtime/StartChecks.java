@@ -6,7 +6,7 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.TopicDefinition;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
@@ -91,7 +91,7 @@ public final class StartChecks {
             instance.apps().forEach(app -> app.check(partitionCounts(missing)));
         } catch (StartFailure e) {
             if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
-                PlanPreview.throwConflicts(parts, previews(), Remedy.recalculate(isService));
+                PlanPreview.throwConflicts(parts, previews(), PipelineRemedies.recalculate(isService));
             }
             throw e;
         }

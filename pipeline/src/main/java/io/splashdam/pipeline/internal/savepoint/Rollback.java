@@ -15,6 +15,7 @@ import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.provenance.Provenance;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.reset.Journal;
 import io.splashdam.pipeline.internal.reset.Report;
@@ -22,10 +23,10 @@ import io.splashdam.pipeline.internal.reset.Request;
 import io.splashdam.pipeline.internal.reset.Stopped;
 import io.splashdam.pipeline.internal.reset.TopicOwners;
 import io.splashdam.pipeline.internal.task.Withdrawal.Return;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.ResetState;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -161,8 +162,8 @@ final class Rollback {
             throw new PipelineException(
                     Reason.INVALID,
                     "topic " + topic + " has results since the savepoint, but may also have input; add "
-                            + Remedy.skipTopic(topic) + ", which loses that input, or "
-                            + Remedy.keepTopic(topic) + ", whose readers then get the results twice");
+                            + PipelineRemedies.skipTopic(topic) + ", which loses that input, or "
+                            + PipelineRemedies.keepTopic(topic) + ", whose readers then get the results twice");
         }
         changed.put(topic, output);
         if (output.content() != null) {
@@ -180,7 +181,7 @@ final class Rollback {
         boolean hasSink = graph.readersOf(topic).stream().anyMatch(Part::isSink);
         if (output.content() != null || output.unread() != null || hasSink) {
             report.note("what other producers have written to topic " + topic
-                    + " since the savepoint is undone too, unless you add " + Remedy.keepTopic(topic));
+                    + " since the savepoint is undone too, unless you add " + PipelineRemedies.keepTopic(topic));
         }
     }
 

@@ -7,7 +7,7 @@ import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -164,7 +164,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
                             + " {}",
                     name,
                     topic,
-                    Remedy.reread(name).toString());
+                    PipelineRemedies.reread(name).toString());
         }
         topicId = logClient.topicId(topic);
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);

@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.input.EndMarks;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.plan.order.Upstream;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.log.Fills;
@@ -11,6 +10,7 @@ import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskCountChange;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

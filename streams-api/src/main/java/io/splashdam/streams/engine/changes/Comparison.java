@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.plan.TaskCountChange;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.changes;
 
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.commit;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
@@ -12,6 +11,7 @@ import io.splashdam.streams.engine.order.MergeState;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.log;
 
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 
 /**
  * The progress of the last operation that has changed the state of an application, as its {@link ResetMarker} stores it.

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.metrics;
 
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;

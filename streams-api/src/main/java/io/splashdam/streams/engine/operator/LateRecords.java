@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.DropCounts;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.PartitionTimes;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.operator;
 
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.serde.Codec;
 import org.apache.kafka.common.errors.SerializationException;
 

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.errors.TopologyException;

@@ -2,10 +2,10 @@ package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.StateCursor;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.order.Position;
 import io.splashdam.streams.engine.order.Sequencer;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.errors.TopologyException;
 import java.nio.ByteBuffer;

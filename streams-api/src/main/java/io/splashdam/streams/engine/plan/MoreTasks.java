@@ -2,9 +2,9 @@ package io.splashdam.streams.engine.plan;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.plan.order.Upstream;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.SourceNode;

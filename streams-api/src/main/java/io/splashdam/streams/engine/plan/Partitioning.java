@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.plan;
 
 import io.splashdam.state.StoreSpec;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.topology.Profile;
 
 /**

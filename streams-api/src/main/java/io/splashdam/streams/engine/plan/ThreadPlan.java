@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.restore;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
@@ -11,6 +10,7 @@ import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.TaskPlan;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.serde;
 
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import org.apache.kafka.common.errors.SerializationException;
 
 /**

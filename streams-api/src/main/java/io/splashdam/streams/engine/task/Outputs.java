@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.order.TimedPosition;
+import io.splashdam.streams.engine.remedy.Remedy;
 
 /** Writes the records of sinks and changelogs to the log. Used by the task's thread. */
 public interface Outputs {

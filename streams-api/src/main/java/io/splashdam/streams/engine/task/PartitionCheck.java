@@ -1,9 +1,9 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.remedy.Remedy;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;

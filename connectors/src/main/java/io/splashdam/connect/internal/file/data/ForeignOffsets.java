@@ -3,7 +3,8 @@ package io.splashdam.connect.internal.file.data;
 import io.splashdam.connect.internal.file.log.LogPositions;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.util.HashMap;
@@ -46,10 +47,11 @@ final class ForeignOffsets {
     /** Returns the failure of a source that cannot continue. */
     static IOException failure(DataFileOptions files, List<String> edits) {
         String answers = files.isMirror()
-                ? Remedy.RECALCULATE + " to calculate the results from the present files, or " + Remedy.ACCEPT
+                ? Remedy.RECALCULATE + " to calculate the results from the present files, or " + PipelineRemedies.ACCEPT
                         + " to keep the results and continue with later changes"
-                : Remedy.reread(files.context().name()) + " to replace the records that the files still hold, or "
-                        + Remedy.ACCEPT + " to keep the old records and read only the new ones";
+                : PipelineRemedies.reread(files.context().name())
+                        + " to replace the records that the files still hold, or " + PipelineRemedies.ACCEPT
+                        + " to keep the old records and read only the new ones";
         return new IOException(String.join(", and ", edits) + ", so the source cannot continue; use " + answers);
     }
 

@@ -10,7 +10,7 @@ import io.splashdam.connect.internal.format.TextEncoding;
 import io.splashdam.connect.internal.parse.JsonElements;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -350,7 +350,7 @@ public final class RecordReader implements AutoCloseable {
         } catch (BadFormat e) {
             throw new BadHeader(file.location() + " line " + headerLine + ", the header: " + e.getMessage()
                     + "; check charset and csv.separator, or set csv.skip for title lines"
-                    + Remedy.inJava("withCharset, the separator of CsvLines, withSkippedLines"));
+                    + PipelineRemedies.inJava("withCharset, the separator of CsvLines, withSkippedLines"));
         }
     }
 

@@ -15,7 +15,7 @@ import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -142,8 +142,8 @@ public final class FileSinkWriter implements RewindableSink, BufferingSink {
                             + " with value.class{}, or the types with types{}",
                     columns.guessed(),
                     sink.location(),
-                    Remedy.inJava("sink(topic, sink, Row.class)").toString(),
-                    Remedy.inJava("FileSink.withType").toString());
+                    PipelineRemedies.inJava("sink(topic, sink, Row.class)").toString(),
+                    PipelineRemedies.inJava("FileSink.withType").toString());
             columns = settled;
             log.info("The files in {} have the columns {}", sink.location(), settled.types());
         }

@@ -5,7 +5,7 @@ import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.file.sink.FileSinkOptions.Format;
 import io.splashdam.connect.internal.format.Columns;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
@@ -34,7 +34,7 @@ final class RecordEncoder {
         if (value == null) {
             throw new BadFormat(
                     "has no value, which a file cannot represent; to skip deletions, set behavior.on.null.values=ignore"
-                            + Remedy.inJava("FileSink.skippingNullValues"));
+                            + PipelineRemedies.inJava("FileSink.skippingNullValues"));
         }
         if (sink.folders() != null && record.timestampMs() == -1) {
             throw new BadFormat("has no timestamp, which its folder requires");

@@ -11,7 +11,7 @@ import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.task.Receiver;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

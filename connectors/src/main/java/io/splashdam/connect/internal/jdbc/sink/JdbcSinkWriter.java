@@ -8,7 +8,7 @@ import io.splashdam.pipeline.connector.RowSink;
 import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -6,9 +6,9 @@ import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.pipeline.connector.FieldType;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.row.BadRowException;
 import io.splashdam.pipeline.internal.row.JsonRow;
-import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -151,7 +151,7 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             throw mismatch(
                     value,
                     "it may have a decimal point or a separator of thousands; for a CSV file, set csv.locale and csv.locale.columns"
-                            + Remedy.inJava("withLocale"));
+                            + PipelineRemedies.inJava("withLocale"));
         }
     }
 

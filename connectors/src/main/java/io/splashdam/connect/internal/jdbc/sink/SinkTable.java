@@ -8,11 +8,11 @@ import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RowSink;
 import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkRecord;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.row.BadRowException;
 import io.splashdam.pipeline.internal.row.JsonRow;
 import io.splashdam.pipeline.internal.row.RecordKey;
 import io.splashdam.pipeline.internal.task.Withdrawal;
-import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -259,13 +259,13 @@ public final class SinkTable {
         return sink.addsColumns()
                 ? "the database does not allow this name"
                 : "set auto.evolve=true, add one to the table and start again, or set columns to those that are to be written"
-                        + Remedy.inJava("JdbcSink.addingColumns");
+                        + PipelineRemedies.inJava("JdbcSink.addingColumns");
     }
 
     private RowChange deletion(SinkRecord record) throws BadRowException {
         if (layout.keys().isEmpty()) {
             throw new BadRowException("has no value, and a row can only be deleted if the sink has key.columns"
-                    + Remedy.inJava("JdbcSink.replacing"));
+                    + PipelineRemedies.inJava("JdbcSink.replacing"));
         }
         byte[] undone = Withdrawal.undoneValue(record.headers());
         @Nullable

@@ -12,10 +12,10 @@ import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SinkRecord;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.row.BadRowException;
 import io.splashdam.pipeline.internal.row.JsonRow;
 import io.splashdam.pipeline.internal.row.RecordKey;
-import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -213,7 +213,7 @@ final class TableDefinition {
         warnOfGuesses(0);
         if (keys.isEmpty()) {
             listener.advise("Each record becomes a new row of " + sink.table() + "; to replace rows, set key.columns"
-                    + Remedy.inJava("JdbcSink.replacing") + " and drop the table");
+                    + PipelineRemedies.inJava("JdbcSink.replacing") + " and drop the table");
         }
     }
 
@@ -248,7 +248,7 @@ final class TableDefinition {
                     + (needsKey
                             ? "the classes with key.class and value.class"
                             : "the class of the values with value.class")
-                    + Remedy.inJava("sink(topic, sink, " + (needsKey ? "Key.class, " : "") + "Row.class)")
+                    + PipelineRemedies.inJava("sink(topic, sink, " + (needsKey ? "Key.class, " : "") + "Row.class)")
                     + ", or create the table yourself");
         }
     }

@@ -6,8 +6,9 @@ import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.Replacement.Kind;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.row.JsonRow;
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -142,7 +143,7 @@ public final class TableOwnership {
                 : new Replacement(
                         Kind.IMPOSSIBLE,
                         sink.system() + " does not exist; create it, or set auto.create=true"
-                                + Remedy.inJava("JdbcSink.creatingTable"));
+                                + PipelineRemedies.inJava("JdbcSink.creatingTable"));
     }
 
     /** Says why the table is not the pipeline's own, and what changes that. */
@@ -165,7 +166,7 @@ public final class TableOwnership {
             return Optional.of(new Obstacle(
                     "there is no record that this sink has created it",
                     "if all its rows are results of this sink, declare that with table.owned=true"
-                            + Remedy.inJava("JdbcSink.owningTable")));
+                            + PipelineRemedies.inJava("JdbcSink.owningTable")));
         }
         return Optional.empty();
     }

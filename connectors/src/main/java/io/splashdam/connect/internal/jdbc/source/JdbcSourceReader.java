@@ -7,8 +7,8 @@ import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.row.BadRowException;
-import io.splashdam.state.remedy.Remedy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -96,7 +96,7 @@ public final class JdbcSourceReader implements Source {
                 log.warn(
                         "{}: {} rows are not read yet, because their {} is later than {}, the time of the database;"
                                 + " if the rows are not from the future, set db.timezone"
-                                + Remedy.inJava("JdbcSource.inTimeZone"),
+                                + PipelineRemedies.inJava("JdbcSource.inTimeZone"),
                         source.table(),
                         count,
                         timestamp.column().name(),

@@ -1,6 +1,6 @@
 package io.splashdam.connect.internal.jdbc.sql;
 
-import io.splashdam.state.remedy.Remedy;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.File;
 import java.io.IOException;
 import java.sql.Connection;

@@ -1,4 +1,4 @@
-package io.splashdam.state.remedy;
+package io.splashdam.streams.engine.remedy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 class RemedyTest {
     @Test
     void eachAudienceGetsItsForm() {
-        expect(Audience.TOOL, "`splashdam accept FILE`");
-        expect(Audience.PROGRAM, "this program's `accept`");
-        expect(Audience.JAVA, "`pipeline.accept()`");
+        expect(Audience.TOOL, "`splashdam recalculate FILE`");
+        expect(Audience.PROGRAM, "this program's `recalculate`");
+        expect(Audience.JAVA, "`pipeline.recalculate()`");
     }
 
     @Test
@@ -33,7 +33,7 @@ class RemedyTest {
 
     private static void expect(Audience audience, String text) {
         audience.during(() -> {
-            assertThat(Remedy.ACCEPT).hasToString(text);
+            assertThat(Remedy.RECALCULATE).hasToString(text);
             return 0;
         });
     }

@@ -1,4 +1,4 @@
-package io.splashdam.state.remedy;
+package io.splashdam.streams.engine.remedy;
 
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -6,7 +6,7 @@ import java.util.function.IntSupplier;
 
 /**
  * Specifies how the reader of messages has invoked this process. It applies to the whole process, because messages are
- * written by the threads of stores, tasks and plugins. It affects only texts. Thread-safe.
+ * written by the threads of tasks, connectors and plugins. It affects only texts. Thread-safe.
  */
 public enum Audience {
     /** The user runs a command of the tool {@code splashdam}. */
