@@ -83,8 +83,9 @@ public final class ConnectedTasks {
         this.isInterleaving = isAnyInterleaving;
         this.isExchanging = tasks.size() > 1;
         this.hasSeveralInputs = hasAnySeveralInputs;
-        this.deferring =
-                tasks.keySet().stream().filter(Task::hasDeferringOperators).toList();
+        this.deferring = tasks.keySet().stream()
+                .filter(task -> task.deferring().isPresent())
+                .toList();
         // With equal timestamps, a record that a task reads itself precedes one that has to pass an exchange first.
         this.queues = allQueues.stream()
                 .filter(queue -> tasks.containsKey(queue.task()))
@@ -199,7 +200,7 @@ public final class ConnectedTasks {
 
     private boolean isSaturated() {
         for (int i = 0; i < deferring.size(); i++) {
-            if (deferring.get(i).isSaturated()) {
+            if (deferring.get(i).deferring().isSaturated()) {
                 return true;
             }
         }

@@ -22,11 +22,12 @@ final class DeferredWork {
 
     DeferredWork(TimeSlice timeSlice) {
         this.timeSlice = timeSlice;
-        timeSlice.setSaturation(() -> tasks.stream().anyMatch(Task::isSaturated));
+        timeSlice.setSaturation(
+                () -> tasks.stream().anyMatch(task -> task.deferring().isSaturated()));
     }
 
     void tasks(Collection<Task> all) {
-        tasks = all.stream().filter(Task::hasDeferringOperators).toList();
+        tasks = all.stream().filter(task -> task.deferring().isPresent()).toList();
         waiting = all.stream()
                 .map(Task::waiting)
                 .filter(WaitingRecords::hasPlaces)
@@ -45,7 +46,7 @@ final class DeferredWork {
 
     boolean isEmpty() {
         for (Task task : tasks) {
-            if (!task.isIdle()) {
+            if (!task.deferring().isIdle()) {
                 return false;
             }
         }
@@ -78,7 +79,7 @@ final class DeferredWork {
         while (hasForwarded) {
             hasForwarded = false;
             for (Task task : tasks) {
-                if (task.forwardDeferred()) {
+                if (task.deferring().forwardReady()) {
                     drainLocalPartitions.run();
                     hasForwarded = true;
                     hasAny = true;
@@ -134,7 +135,7 @@ final class DeferredWork {
     private long nextDueMs() {
         long next = Long.MAX_VALUE;
         for (Task task : tasks) {
-            next = Math.min(next, task.nextDueMs());
+            next = Math.min(next, task.deferring().nextDueMs());
         }
         return next;
     }

@@ -94,7 +94,7 @@ final class StoreFiller implements AutoCloseable {
         } while (hasMore
                 && registry.timeSlice().nowMs() < endMs
                 && committer.pressure() == CommitSchedule.Pressure.NONE
-                && registry.tasks().stream().noneMatch(Task::isSaturated));
+                && registry.tasks().stream().noneMatch(task -> task.deferring().isSaturated()));
         // The next owner of a task waits for the open transactions with its offsets.
         executor.renewOffsets();
         if (committer.hasUncommittedOutputs()) {

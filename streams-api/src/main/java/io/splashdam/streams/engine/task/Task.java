@@ -4,7 +4,6 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.metrics.TaskMeter;
-import io.splashdam.streams.engine.operator.DeferringOperator;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Punctuations;
@@ -41,7 +40,7 @@ public final class Task implements TimedTask, AutoCloseable {
 
     private final TaskOperators operators;
     private final List<Map<String, Operator>> stages = new ArrayList<>();
-    private final Map<String, DeferringOperator> deferring = new LinkedHashMap<>();
+    private final DeferringOperators deferring;
     private final @Nullable StateStores stores;
     private final ChangelogWriter changelogWriter;
     private final TaskProgress taskProgress;
@@ -91,10 +90,8 @@ public final class Task implements TimedTask, AutoCloseable {
                 stages.add(new LinkedHashMap<>());
             }
             stages.get(stage).put(name, operator);
-            if (operator instanceof DeferringOperator holding) {
-                deferring.put(name, holding);
-            }
         });
+        this.deferring = new DeferringOperators(operators, meter, order);
         this.stores = stores;
         this.changelogWriter = new ChangelogWriter(id.partition(), changelogs);
         this.taskProgress = taskProgress;
@@ -346,34 +343,9 @@ public final class Task implements TimedTask, AutoCloseable {
         operators.collectInto(results);
     }
 
-    /** Returns true if the task has operators that may hold records during asynchronous calls. */
-    public boolean hasDeferringOperators() {
-        return !deferring.isEmpty() || order.sequencer().hasBarriers();
-    }
-
-    /**
-     * Forwards the held records whose asynchronous calls have completed.
-     *
-     * @return true if records were forwarded
-     * @throws OperatorFailure if the user's code throws an exception, or an asynchronous call has failed
-     */
-    public boolean forwardDeferred() {
-        boolean hasForwarded = false;
-        for (Map.Entry<String, DeferringOperator> each : deferring.entrySet()) {
-            hasForwarded |= meter.of(each.getKey()).call(each.getValue()::forwardReady);
-        }
-        return order.sequencer().release() || hasForwarded;
-    }
-
     @Override
     public boolean isSettled() {
         return order.sequencer().isEmpty();
-    }
-
-    /** Returns true if no operator holds records. */
-    public boolean isIdle() {
-        return order.sequencer().isEmpty()
-                && (deferring.isEmpty() || deferring.values().stream().allMatch(DeferringOperator::isIdle));
     }
 
     /** Returns the records that wait for the calls of this task, and of those that it exchanges records with in memory. */
@@ -381,25 +353,9 @@ public final class Task implements TimedTask, AutoCloseable {
         return order.waiting();
     }
 
-    /** Returns true if the task should receive no more records for now. */
-    public boolean isSaturated() {
-        for (DeferringOperator operator : deferring.values()) {
-            if (operator.isFull()) {
-                return true;
-            }
-        }
-        return order.sequencer().isFull();
-    }
-
-    /**
-     * Returns the time at which {@link #forwardDeferred} must be called even if the thread has not been woken up, in
-     * terms of {@link io.splashdam.streams.engine.operator.TaskThread#nowMs}. {@code Long.MAX_VALUE} means never.
-     */
-    public long nextDueMs() {
-        return deferring.values().stream()
-                .mapToLong(DeferringOperator::nextDueMs)
-                .min()
-                .orElse(Long.MAX_VALUE);
+    /** Returns the operators that may hold records during asynchronous calls. */
+    public DeferringOperators deferring() {
+        return deferring;
     }
 
     /** Returns how many times {@link #flush} must be called for a commit. */
@@ -425,7 +381,7 @@ public final class Task implements TimedTask, AutoCloseable {
                 }
                 return false;
             });
-            if (!isIdle()) {
+            if (!deferring.isIdle()) {
                 awaitCalls.run();
             }
         }
