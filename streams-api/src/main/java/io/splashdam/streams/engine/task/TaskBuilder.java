@@ -338,14 +338,14 @@ public final class TaskBuilder {
         boolean copiesValues = part.isSender() && source.timestampExtractor() == null;
         RecordFormat format =
                 formats.of(source.name(), topic, keySerde, copiesValues ? Serdes.ByteArray() : source.valueSerde());
-        List<TaskInput.Processor> processors = new ArrayList<>();
+        List<StreamTime.Processor> processors = new ArrayList<>();
         boolean hasOwnTimes =
                 !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isBehindHolders(part.id()));
         for (TopologyNode node : part.nodes()) {
             if (hasOwnTimes
                     && node instanceof ProcessorNode own
                     && own.operator().isCustom()) {
-                processors.add(new TaskInput.Processor(
+                processors.add(new StreamTime.Processor(
                         own.name(),
                         taskProgress.clock().of(own.name()),
                         environment.order().sequencer().barrier(stages.of(source.name()), stages.of(own.name()))));

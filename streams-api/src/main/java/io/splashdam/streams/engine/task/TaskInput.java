@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.broker.console.WindowedKeys;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.HotKey;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
@@ -16,27 +15,20 @@ import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.OperatorFailureHandler;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Output;
-import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.RecordIds;
 import io.splashdam.streams.engine.operator.Row;
-import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.operator.SerdeOutage;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.order.PositionHeader;
 import io.splashdam.streams.engine.order.Sequencer;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.Codecs;
-import io.splashdam.streams.engine.serde.StandardCodecs;
 import io.splashdam.streams.engine.source.LineHeader;
-import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -44,8 +36,6 @@ import java.util.function.IntPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.Headers;
-import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,27 +48,17 @@ public final class TaskInput {
     /** The keys of so many records are announced at a time; see {@link Operator#readAhead}. */
     private static final int READ_AHEAD_RECORDS = 256;
 
-    private static final int MAX_SHOWN_KEY_BYTES = 100;
-
     private final OperatorContext source;
     private final Output output;
-    private final TaskProgress progress;
     private final Drops drops;
-    private final Punctuations punctuations;
     private RecordFormat format;
-    private final @Nullable RowTimestampExtractor extractor;
+    private final RecordDecoder decoder;
 
     private final FailurePolicy policy;
     private final TaskMeter taskMeter;
     private final OperatorMeter meter;
     private final HotKey hotKey;
     private final Supplier<@Nullable String> position = this::position;
-
-    /** False if keys and values are deserialized only when an operator needs them. */
-    private final boolean isEager;
-
-    /** True if a producer may have written other bytes for a key than the serde does (docs/internals/order.md#where-keys-are). */
-    private final boolean rewritesKeys;
 
     /** Null if the records are not those of a source topic, or if another input deserializes them. */
     private final @Nullable InputValues inputValues;
@@ -99,13 +79,7 @@ public final class TaskInput {
 
     private long partitionTimeMs = TaskProgress.NONE;
 
-    private final EventClock clock;
-
-    /** Empty if all processors have the stream time of the task. */
-    private final List<Processor> processors;
-
-    /** Returns the barrier between this source and a node, or null if no asynchronous call lies between them. */
-    private final Function<String, Sequencer.@Nullable Barrier> barrierTo;
+    private final StreamTime streamTime;
 
     /** Null unless the records reach an asynchronous call. */
     private @Nullable String topicId;
@@ -114,9 +88,6 @@ public final class TaskInput {
 
     /** Null unless the route is {@link KeyRoute.Checked}. */
     private @Nullable KeyOwner owner;
-
-    /** True if records are forwarded with the headers that they had before a serde has read them. */
-    private final boolean isSender;
 
     /** The formats by source topic, if the route is {@link KeyRoute.Received}. */
     private @Nullable Function<String, RecordFormat> formats;
@@ -129,9 +100,6 @@ public final class TaskInput {
 
     private ObjLongConsumer<TopicPartition> onCarried = (partition, offset) -> {};
 
-    /** A processor whose stream time waits for asynchronous calls or held records. */
-    record Processor(String node, EventClock clock, Sequencer.Barrier barrier) {}
-
     TaskInput(
             SourceNode node,
             OperatorContext source,
@@ -139,28 +107,21 @@ public final class TaskInput {
             boolean isRepartition,
             FailurePolicy policy,
             TaskMeter taskMeter,
-            List<Processor> processors,
+            List<StreamTime.Processor> processors,
             Function<String, Sequencer.@Nullable Barrier> barrierTo) {
-        this.clock = source.clock();
-        this.processors = processors;
-        this.barrierTo = barrierTo;
+        this.streamTime = new StreamTime(source, processors, barrierTo);
         this.taskMeter = taskMeter;
         this.hotKey = taskMeter.hotKey();
         this.meter = taskMeter.of(node.name());
         this.source = source;
         this.output = source.output();
-        this.progress = source.progress();
         this.drops = source.drops();
-        this.punctuations = source.punctuations();
         this.format = format;
-        this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
 
         this.policy = policy;
-        this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
         boolean hasSourceRecords = !isRepartition || node.route() instanceof KeyRoute.Received;
-        this.rewritesKeys = hasSourceRecords && !Codecs.isStandard(format.key());
-        this.isSender = node.route() instanceof KeyRoute.Sent;
-        this.inputValues = hasSourceRecords && !isSender
+        this.decoder = new RecordDecoder(node, format, hasSourceRecords, policy);
+        this.inputValues = hasSourceRecords && !decoder.isSender()
                 ? new InputValues(source.name(), taskMeter.absentFields(source.name()))
                 : null;
         this.checksValues = inputValues != null && policy.checksValues();
@@ -219,7 +180,7 @@ public final class TaskInput {
     long read(RecordBatch batch, int index, TopicPartition partition, @Nullable TopicPartition read, long readOffset) {
         if (index % READ_AHEAD_RECORDS == 0 && index + 1 < batch.count()) {
             int end = Math.min(batch.count(), index + READ_AHEAD_RECORDS);
-            output.readAhead(new NextKeys(batch, index, end, format.key(), extractor == null));
+            output.readAhead(new NextKeys(batch, index, end, format.key(), !decoder.hasExtractor()));
         }
         origin.moveTo(partition, read, readOffset);
         wrap(batch, index);
@@ -247,7 +208,7 @@ public final class TaskInput {
         failure = null;
         Row row;
         try {
-            row = isEager || rewritesKeys ? prepareMeasured() : prepare();
+            row = decoder.callsUserCode() ? prepareMeasured() : prepare();
         } catch (Exception e) {
             failure = e;
             next = raw;
@@ -330,74 +291,9 @@ public final class TaskInput {
                 : "topic " + read.topic() + ", partition " + read.partition() + ", offset " + origin.readOffset();
     }
 
-    /** Returns a record with its objects and its timestamp, or null if it is to be dropped. */
+    /** Returns {@link RecordDecoder#decode} for the record that has been read. */
     private @Nullable Row prepare() {
-        if (format.hasChanges() && raw.value().isNull()) {
-            // A change always has a value. Records without one were written by someone else.
-            return null;
-        }
-        Row row = format.hasChanges() ? ChangeCodec.decode(raw, format.value()) : raw;
-        row = isEager ? deserialize(row) : row;
-        if (rewritesKeys) {
-            // A field that has been read is serialized again instead of copied.
-            row.key().get();
-        }
-        row.key().detectNull();
-        row.value().detectNull();
-        if (origin.offset() == Origin.NO_OFFSET || format.hasChanges()) {
-            return row;
-        }
-        if (extractor != null) {
-            long timestampMs = extractor.timeMs(origin, row, partitionTimeMs);
-            return timestampMs < 0 ? null : row.withTimestamp(timestampMs);
-        }
-        if (row.timestampMs() < 0) {
-            throw new IllegalArgumentException("A record of " + origin.topic() + " has the negative timestamp "
-                    + row.timestampMs()
-                    + ". Its producer is older than version 0.10, or has set this timestamp. Choose an extractor with"
-                    + " Consumed.withTimestampExtractor, for example LogAndSkipOnInvalidTimestamp or"
-                    + " UsePartitionTimeOnInvalidTimestamp");
-        }
-        return row;
-    }
-
-    /** Deserializes a record. Serdes receive its headers, and their changes of them are kept. */
-    private Row deserialize(Row row) {
-        Headers headers = format.usesHeaders() ? new RecordHeaders(row.headers()) : null;
-        Field old = row.oldValue();
-        Field key = deserialize(row.key(), format.key(), headers);
-        // In a change, null means that the value is absent, so the serde is not asked.
-        boolean isValueRead = format.hasValues() && (old == null || !row.value().isNull());
-        Field value = isValueRead ? deserialize(row.value(), format.value(), headers) : row.value();
-        if (old != null && !old.isNull()) {
-            // A deserializer may have removed the headers that it has read.
-            old = deserialize(old, format.value(), new RecordHeaders(row.headers()));
-        }
-        return headers == null
-                ? row
-                : new Row(
-                        key,
-                        value,
-                        old,
-                        row.timestampMs(),
-                        isSender ? row.headers() : List.of(headers.toArray()),
-                        row.origin(),
-                        false);
-    }
-
-    private static Field deserialize(Field field, Codec<?> codec, @Nullable Headers headers) {
-        codec.setHeaders(headers);
-        try {
-            if (field.isNull()) {
-                return Field.of(codec.deserializeNull());
-            }
-            field.get();
-            return field;
-        } catch (Exception e) {
-            throw e instanceof UnreadableRecord unreadable ? unreadable : new UnreadableRecord(codec, 0, e);
-        } finally {
-            codec.setHeaders(null);
-        }
+        return decoder.decode(raw, format, origin, partitionTimeMs);
     }
 
     /**
@@ -425,30 +321,11 @@ public final class TaskInput {
             onCarried.accept(carried, origin.offset());
         }
         if (hotKey.isRequested()) {
-            hotKey.add(describeKey());
+            hotKey.add(KeyText.of(raw.key(), format.key()));
         }
-        if (isForwarded && !progress.usesWatermarks()) {
-            punctuate();
-            expireRows();
+        if (isForwarded) {
+            streamTime.runDueActions();
         }
-    }
-
-    /** Shows the key as a number, as text or in hexadecimal. It calls no code of the application. */
-    private String describeKey() {
-        Field key = raw.key();
-        int length = Math.min(key.length(), MAX_SHOWN_KEY_BYTES);
-        if (length <= 0) {
-            return "";
-        }
-        if ((format.key().equals(StandardCodecs.LONG) && length == Long.BYTES)
-                || (format.key().equals(StandardCodecs.INTEGER) && length == Integer.BYTES)) {
-            return String.valueOf(key.get());
-        }
-        String windowed = WindowedKeys.describe(key.bytes(), key.at(), key.at() + length);
-        String text = windowed != null ? windowed : new String(key.bytes(), key.at(), length, StandardCharsets.UTF_8);
-        return text.chars().anyMatch(Character::isISOControl)
-                ? "0x" + HexFormat.of().formatHex(key.bytes(), key.at(), key.at() + length)
-                : "'" + text + "'";
     }
 
     /**
@@ -483,36 +360,13 @@ public final class TaskInput {
         }
     }
 
-    private void punctuate() {
-        if (processors.isEmpty()) {
-            punctuations.runByStreamTime(progress.streamTimeMs());
-        } else {
-            processors.forEach(each ->
-                    each.barrier.run(() -> punctuations.runByStreamTime(each.node, progress.streamTimeMs(each.node))));
-        }
-    }
-
-    /** The deletions of one table can advance the time of a table that it is joined with, so there are several passes. */
-    private void expireRows() {
-        List<Punctuations.Expiration> all = punctuations.expirations();
-        for (int i = 0; i < all.size() * all.size(); i++) {
-            Punctuations.Expiration next = all.get(i % all.size());
-            Sequencer.Barrier barrier = barrierTo.apply(next.operator());
-            if (barrier == null) {
-                next.action().run();
-            } else {
-                barrier.run(next.action());
-            }
-        }
-    }
-
     /**
      * Deserializes a record that a user has allowed to be skipped, so that no operator sees it if it is unreadable. This
      * cannot be decided when the record is read: a paused task has read it before the user decides.
      */
     private void deserializeIfSkippable(@Nullable Row row) {
-        if (row != null && !isEager && policy.maySkip(source.name(), raw)) {
-            deserialize(row);
+        if (row != null && !decoder.isEager() && policy.maySkip(source.name(), raw)) {
+            decoder.deserialize(row, format);
         }
     }
 
@@ -535,10 +389,7 @@ public final class TaskInput {
                 expectOwnKey(row, owner);
             }
             partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
-            if (!processors.isEmpty()) {
-                advanceProcessors(row.timestampMs());
-            }
-            progress.advanceStreamTime(clock.timeOf(row.timestampMs()));
+            streamTime.advance(row.timestampMs());
             output.forward(row);
             if (inputValues != null && format.hasValues()) {
                 inputValues.check(raw, format.value(), origin, checksValues);
@@ -561,18 +412,10 @@ public final class TaskInput {
         }
     }
 
-    private void advanceProcessors(long timestampMs) {
-        for (Processor each : processors) {
-            progress.setStreamTime(each.node, progress.streamTimeMs(each.node));
-            each.barrier.run(() ->
-                    progress.setStreamTime(each.node, each.clock.after(progress.streamTimeMs(each.node), timestampMs)));
-        }
-    }
-
     private void reject(Exception cause) {
         // Kafka Streams has no handler for the exceptions of a timestamp extractor.
         boolean isOfExtractor =
-                extractor != null && !Profile.isKafkaStreams() && !OperatorFailureHandler.isFatal(cause);
+                decoder.hasExtractor() && !Profile.isKafkaStreams() && !OperatorFailureHandler.isFatal(cause);
         if (cause instanceof UnreadableRecord || isOfExtractor) {
             policy.handleUnreadable(source, raw, cause);
         } else {
