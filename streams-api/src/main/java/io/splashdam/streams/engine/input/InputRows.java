@@ -21,7 +21,7 @@ public final class InputRows {
     public InputRows(Commit commit) {
         this.metadata = CommitMetadata.decode(commit.metadata());
         long ofOffset = Origin.offsetOfRow(commit.offset(), 0);
-        long row = metadata.emittedMs().getOrDefault(RecordQueue.NEXT_ROW, ofOffset);
+        long row = metadata.emittedMs().getOrDefault(QueueMetadata.NEXT_ROW, ofOffset);
         boolean isValid = Origin.blockOfRow(row) == commit.offset();
         this.firstRow = isValid ? row : ofOffset;
         this.state = isValid ? MergeState.decode(metadata.order()) : MergeState.decodeOfTask(metadata.order());
@@ -49,7 +49,7 @@ public final class InputRows {
                 (writer, old) -> new MergeState.Progress(rowInCopy.applyAsLong(old.nextRow()), old.logicalTimeMs()));
         Map<String, Long> entries = new TreeMap<>(metadata.emittedMs());
         entries.keySet().removeIf(TopicStamps::isStamp);
-        entries.computeIfPresent(RecordQueue.NEXT_ROW, (name, row) -> rowInCopy.applyAsLong(firstRow));
+        entries.computeIfPresent(QueueMetadata.NEXT_ROW, (name, row) -> rowInCopy.applyAsLong(firstRow));
         CommitMetadata moved = metadata.withEntries(entries)
                 .withOrder(new MergeState(state.lowerBound(), state.times(), writers).encode());
         return new Commit(offsetInCopy.applyAsLong(Origin.blockOfRow(firstRow)), moved.encode());

@@ -8,7 +8,6 @@ import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.order.InputOrder;
 import io.splashdam.streams.engine.order.MergeState;
-import io.splashdam.streams.engine.order.Position;
 import io.splashdam.streams.engine.order.PositionHeader;
 import io.splashdam.streams.engine.order.PositionRule;
 import io.splashdam.streams.engine.order.Promise;
@@ -26,8 +25,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +34,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the stream thread.
  */
 public final class RecordQueue {
-    /**
-     * The entry in the metadata of an offset that is committed inside a block, or with the progress of writers; see
-     * {@link Origin#offsetOfRow}. It ties that progress to the offset, because MirrorMaker copies metadata to other offsets.
-     */
-    static final String NEXT_ROW = CommitMetadata.OF_INPUT + "row";
-
     private static final long NOT_EMPTY = Long.MIN_VALUE;
 
     /** The objects and arrays of a batch without records. Live input can have a batch for each record. */
@@ -56,6 +47,7 @@ public final class RecordQueue {
     private final InputContext context;
     private final Lanes lanes;
     private final PartitionClock clock;
+    private final QueueMetadata metadata;
     private final List<Lane> strays = new ArrayList<>();
 
     /** Null unless the partition holds time. */
@@ -66,8 +58,6 @@ public final class RecordQueue {
 
     /** The lane of {@link PositionHeader#NO_WRITER}, once it exists. */
     private @Nullable Lane unpositioned;
-
-    private CommitMetadata committed = CommitMetadata.NONE;
 
     /** The progress of the lanes that are created now. */
     private long firstRow;
@@ -90,10 +80,6 @@ public final class RecordQueue {
     private long roundEndOffset;
     private long emptySinceMs = NOT_EMPTY;
 
-    // See EndMarks.
-    private long endMark;
-    private boolean isOfEarlierEnd;
-
     private InputProgress progress = new InputProgress();
 
     /** @param watermarks null if the source has none */
@@ -108,6 +94,7 @@ public final class RecordQueue {
                 ? null
                 : new ScannedInput(order, hold, task.addSource(order.topic()), lanes::logicalTimeMs, context);
         this.clock = new PartitionClock(order, task.id().subtopology(), watermarks, hold, context, this::isEmpty);
+        this.metadata = new QueueMetadata(task, order, lanes, clock, hold);
         this.isSplit = !order.writers().isEmpty();
         for (long writer : order.writers()) {
             lanes.of(writer == order.claimant() ? PositionHeader.NO_WRITER : writer)
@@ -203,12 +190,8 @@ public final class RecordQueue {
     }
 
     /** Continues from the metadata of the committed offset. Called before {@link #startAt}. */
-    public void resume(CommitMetadata metadata) {
-        committed = metadata;
-        task.resume(task.source(order.topic()), metadata);
-        clock.resume(metadata);
-        endMark = EndMarks.of(metadata);
-        isOfEarlierEnd = true;
+    public void resume(CommitMetadata committed) {
+        metadata.resume(committed);
     }
 
     /**
@@ -217,7 +200,8 @@ public final class RecordQueue {
      * @param isCommitted false if the offset is not the one whose metadata has been resumed
      */
     public void startAt(long offset, boolean isCommitted) {
-        long row = committed.emittedMs().getOrDefault(NEXT_ROW, Origin.offsetOfRow(offset, 0));
+        CommitMetadata committed = metadata.committed();
+        long row = committed.emittedMs().getOrDefault(QueueMetadata.NEXT_ROW, Origin.offsetOfRow(offset, 0));
         boolean isResumed = isCommitted && Origin.blockOfRow(row) == offset;
         firstRow = isResumed ? row : Origin.offsetOfRow(offset, 0);
         reportedRow = firstRow;
@@ -240,44 +224,7 @@ public final class RecordQueue {
     }
 
     public CommitMetadata commitMetadata(long offset) {
-        CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
-        metadata = scanned == null ? metadata : scanned.hold().addEntry(metadata);
-        metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
-        metadata = unpositioned == null ? metadata : unpositioned.outliers().addEntry(metadata);
-        metadata = task.isTentative() ? metadata.with(MergeState.TENTATIVE, 1) : metadata;
-        long baseRow = Origin.offsetOfRow(offset, 0);
-        boolean isInBlock = Origin.blockOfRow(reportedRow) == offset && reportedRow > baseRow;
-        baseRow = isInBlock ? reportedRow : baseRow;
-        SortedMap<Long, MergeState.Progress> writers = new TreeMap<>();
-        for (Lane lane : lanes.all()) {
-            MergeState.Progress own = lane.progress();
-            long impliedMs = isSplit ? TaskProgress.NONE : clock.partitionTimeMs();
-            // The time of a writer that no longer exists would stay in the metadata for ever.
-            boolean isKnown = lane.needsPromises() || lane.writer() == PositionHeader.NO_WRITER;
-            long timeMs = isKnown && order.hasLogicalTime(lane.writer()) ? own.logicalTimeMs() : impliedMs;
-            long nextRow = isSplit && lane.hasProcessedFrom(baseRow) ? own.nextRow() : baseRow;
-            if (nextRow > baseRow || timeMs != impliedMs) {
-                writers.put(lane.writer(), new MergeState.Progress(nextRow, timeMs));
-            }
-        }
-        metadata = isInBlock || !writers.isEmpty() ? metadata.with(NEXT_ROW, baseRow) : metadata;
-        // Connected tasks may have been independent in the last plan, so the lower bound of another one can be too far
-        // ahead.
-        Position lowerBound =
-                task.isAtResumed() ? MergeState.decode(committed.order()).lowerBound() : task.lowerBound();
-        long reachedMs = reachedMs();
-        metadata =
-                isOrdered() && reachedMs < lowerBound.timeMs() ? metadata.with(MergeState.BEHIND, reachedMs) : metadata;
-        return metadata.withOrder(new MergeState(lowerBound, clock.outputTimes(), writers).encode());
-    }
-
-    /** Returns the greatest logical time that has been read, including that of a waiting record. */
-    private long reachedMs() {
-        return lanes.all().stream()
-                .mapToLong(lane -> lane.position().timeMs())
-                .filter(timeMs -> timeMs >= 0)
-                .max()
-                .orElseGet(() -> MergeState.reachedBy(committed).timeMs());
+        return metadata.toCommit(offset, reportedRow, isSplit, unpositioned);
     }
 
     /** Returns the offset to commit. */
@@ -286,16 +233,15 @@ public final class RecordQueue {
     }
 
     public long endMark() {
-        return endMark;
+        return metadata.endMark();
     }
 
     public void setEndMark(int operator) {
-        endMark = operator;
-        isOfEarlierEnd = false;
+        metadata.setEndMark(operator);
     }
 
     public void onInputEnded() {
-        isOfEarlierEnd = true;
+        metadata.onInputEnded();
     }
 
     /** Adds a copy of a batch. */
@@ -503,7 +449,7 @@ public final class RecordQueue {
             scanned.hold().onPosition(position());
         }
 
-        endMark = isOfEarlierEnd && taken.count() > 0 ? 0 : endMark;
+        metadata.onProgress(taken);
         context.lags().advance(partition(), position(), first.nextLogTimestampMs(taken.maxTimestampMs()));
         return taken;
     }
