@@ -61,7 +61,7 @@ public final class EndOfInput {
      */
     private record Step(Predicate<TaskId> tasks, String node, int number, boolean isAwaited) {
         boolean isBlocked(TaskEngine engine) {
-            return isAwaited && engine.holdsRecords(node);
+            return isAwaited && engine.inputEnd().holdsRecords(node);
         }
     }
 
@@ -144,8 +144,8 @@ public final class EndOfInput {
         }
         boolean hasMarked = onThreads(engine -> {
             // No node has an empty name, so this only commits the marks.
-            boolean isMarked = engine.endInput(layout.tasks(), "", EndMarks.ALL);
-            engine.onInputEnded();
+            boolean isMarked = engine.inputEnd().endInput(layout.tasks(), "", EndMarks.ALL);
+            engine.inputEnd().onInputEnded();
             return isMarked;
         });
         futures.clear();
@@ -162,7 +162,7 @@ public final class EndOfInput {
             if (step.isAwaited() && !catchingUp.isPending()) {
                 awaitReleased(step);
             } else if (futures.isEmpty()) {
-                request(engine -> engine.endInput(step.tasks(), step.node()));
+                request(engine -> engine.inputEnd().endInput(step.tasks(), step.node()));
             }
             if ((awaitThreads() || step.isAwaited()) && !catchUp()) {
                 return false;
@@ -189,7 +189,7 @@ public final class EndOfInput {
             if (open.map(OpenStep::step).equals(caughtUpFor)) {
                 if (open.isEmpty()) {
                     onThreads(engine -> {
-                        engine.onInputEnded();
+                        engine.inputEnd().onInputEnded();
                         return reportHeld(engine);
                     });
                     return true;
@@ -215,8 +215,8 @@ public final class EndOfInput {
             awaitReleased(step);
         }
         // A task with held records may have been assigned since.
-        if (!onThreads(
-                engine -> !step.isBlocked(engine) && engine.endInput(open.tasks(), step.node(), step.number()))) {
+        if (!onThreads(engine ->
+                !step.isBlocked(engine) && engine.inputEnd().endInput(open.tasks(), step.node(), step.number()))) {
             pause("the tasks " + open.tasks() + " of other instances have not ended their input. Each instance has to "
                     + Remedy.CLOSE_WINDOWS);
         }
@@ -236,7 +236,8 @@ public final class EndOfInput {
 
     /** Returns true if records still wait. */
     private boolean reportHeld(TaskEngine engine) {
-        List<String> holding = unawaited.stream().filter(engine::holdsRecords).toList();
+        List<String> holding =
+                unawaited.stream().filter(engine.inputEnd()::holdsRecords).toList();
         holding.forEach(node -> log.warn(
                 "Application {}: the input has ended, but records still wait in {}. They are stored, and are forwarded"
                         + " when they are due and the application runs",

@@ -452,7 +452,7 @@ public final class StreamThread {
 
     /** Ends the waits of the inputs, and then returns a latch like {@link #followWriters}. May be called by any thread. */
     public CountDownLatch endWaits() {
-        return await(TaskEngine::endWaits);
+        return await(current -> current.inputEnd().endWaits());
     }
 
     /** Returns a latch that opens when the thread has noticed a {@link #pause}. May be called by any thread. */
@@ -504,7 +504,7 @@ public final class StreamThread {
         wakeup();
     }
 
-    /** Requests {@link TaskEngine#endInput}. Only one request may be pending. May be called by any thread. */
+    /** Requests {@link InputEnd#endInput}. Only one request may be pending. May be called by any thread. */
     public CompletableFuture<Boolean> endInput(Predicate<TaskEngine> step) {
         CompletableFuture<Boolean> done = requests.endInput(step);
         wakeup();

@@ -3,12 +3,9 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
-import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;
 import io.splashdam.streams.engine.commit.OffsetRenewal;
-import io.splashdam.streams.engine.input.EndMarks;
 import io.splashdam.streams.engine.input.RecordDispatcher;
-import io.splashdam.streams.engine.input.RecordQueue;
 import io.splashdam.streams.engine.input.TimeSlice;
 import io.splashdam.streams.engine.input.WorkLimit;
 import io.splashdam.streams.engine.log.LogClient;
@@ -33,11 +30,9 @@ import io.splashdam.streams.processor.TaskId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +43,6 @@ import org.jspecify.annotations.Nullable;
  * is not affected.
  */
 public final class TaskEngine implements AutoCloseable {
-    /** How long the results of workers and calls are processed before the engine closes. */
-    private static final long MAX_FINISH_MS = 5_000;
-
     private final ProcessorTopology topology;
     private final EngineConfig config;
     private final LogClient logClient;
@@ -65,6 +57,8 @@ public final class TaskEngine implements AutoCloseable {
     private final StoreFlush storeFlush;
     private final GroupRestore groupRestore;
     private final StoreFiller filler;
+    private final OpenWork openWork;
+    private final InputEnd inputEnd;
     private volatile RunningTasks running = RunningTasks.of(List.of());
     private boolean isOutdated;
 
@@ -113,6 +107,8 @@ public final class TaskEngine implements AutoCloseable {
                 storeFlush,
                 startOffsets.known());
         this.filler = new StoreFiller(stores.fills(), logClient, registry, taskExecutor, committer);
+        this.openWork = new OpenWork(registry, taskExecutor, committer);
+        this.inputEnd = new InputEnd(registry, taskExecutor, committer, openWork);
         this.groupRestore = new GroupRestore(
                 taskPlan,
                 new TaskStores(taskPlan, config, logClient, stores),
@@ -163,36 +159,9 @@ public final class TaskEngine implements AutoCloseable {
         registry.stopWorkers();
     }
 
-    /**
-     * Stops the workers, and processes what they have computed, and waits for open calls, so that no function is called again for these records.
-     * If the downstream functions have become too slow for that, the rest is left to the next run, as after a crash.
-     *
-     * @throws ProcessingFailure if the user's code throws an exception
-     */
+    /** See {@link OpenWork#finishWorkers}. */
     void finishWorkers() {
-        stopWorkers();
-        long endMs = registry.timeSlice().nowMs() + MAX_FINISH_MS;
-        while (hasNext() && registry.timeSlice().nowMs() < endMs) {
-            processTimeSlice();
-            finishCalls(endMs);
-            if (committer.pressure() != CommitSchedule.Pressure.NONE) {
-                commit();
-            }
-        }
-        finishCalls(endMs);
-    }
-
-    /** Waits until no call is open, or the thread's clock has reached a time. Commits meanwhile, so that no transaction times out. */
-    private void finishCalls(long endMs) {
-        while (hasPendingAsyncCalls() && registry.timeSlice().nowMs() < endMs) {
-            taskExecutor.awaitCalls(Math.min(endMs, registry.timeSlice().nowMs() + PollLoop.MAX_WAIT_MS));
-            commitIfNeeded();
-        }
-    }
-
-    private void commitAndFinishCalls() {
-        commitIfNeeded();
-        finishCalls(Long.MAX_VALUE);
+        openWork.finishWorkers();
     }
 
     /** Starts without tasks. Tasks are later {@linkplain #add added} and {@linkplain #remove removed}. */
@@ -351,45 +320,9 @@ public final class TaskEngine implements AutoCloseable {
         }
     }
 
-    /**
-     * Notifies an operator in some tasks that the input has ended, and commits the results.
-     *
-     * @return true if anything has changed
-     * @throws ProcessingFailure if the user's code throws an exception
-     */
-    public boolean endInput(Predicate<TaskId> isEnding, String node) {
-        commitAndFinishCalls();
-        boolean hasChanged = taskExecutor.endInput(isEnding, node);
-        commitAndFinishCalls();
-        return hasChanged;
-    }
-
-    /**
-     * Does the same in some tasks of a group, and commits {@code number} as their {@linkplain EndMarks marks}.
-     *
-     * @return true if this engine runs any of them
-     */
-    public boolean endInput(Set<TaskId> tasks, String node, int number) {
-        commitAndFinishCalls();
-        taskExecutor.endInput(tasks, node, number, () -> finishCalls(Long.MAX_VALUE));
-        commitIfNeeded();
-        return tasks.stream().anyMatch(registry::has);
-    }
-
-    /** Returns true if the last call of {@code endInput} has closed only the oldest windows, and has to be repeated. */
-    boolean isEndUnfinished() {
-        return taskExecutor.isEndUnfinished();
-    }
-
-    /** Commits, and returns true if a node still holds records in any task. */
-    public boolean holdsRecords(String node) {
-        commitAndFinishCalls();
-        return registry.tasks().stream().anyMatch(task -> task.holdsRecords(node));
-    }
-
-    /** Called when all tasks of the group have ended their input. Further records remove the marks. */
-    public void onInputEnded() {
-        registry.queues().values().forEach(RecordQueue::onInputEnded);
+    /** Returns the steps that end the input of the tasks. */
+    public InputEnd inputEnd() {
+        return inputEnd;
     }
 
     /** Commits if there is something to commit, and waits for a pending commit otherwise. */
@@ -448,25 +381,6 @@ public final class TaskEngine implements AutoCloseable {
     /** Returns the dispatcher, which also decides what the thread has to read. */
     RecordDispatcher dispatcher() {
         return registry.dispatcher();
-    }
-
-    /** Ends the waits of the inputs, because the input has ended. Returns {@link RecordDispatcher#checkTime}. */
-    BooleanSupplier endWaits() {
-        if (dispatcher().endWaits()) {
-            // The times of the operators are committed with the offsets.
-            taskExecutor.renewOffsets();
-        }
-        BooleanSupplier haveTimersFollowed = dispatcher().endWaitsOfTimers();
-        BooleanSupplier knowsTime = dispatcher().checkTime(haveTimersFollowed);
-        return () -> {
-            if (!knowsTime.getAsBoolean()) {
-                return false;
-            }
-            // A time that has closed windows without a result would not be committed, but decides what is late in the
-            // next run.
-            taskExecutor.renewOffsets();
-            return true;
-        };
     }
 
     /** See {@link Replays#check}. */

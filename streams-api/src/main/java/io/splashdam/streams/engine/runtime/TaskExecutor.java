@@ -212,7 +212,7 @@ final class TaskExecutor {
         return idlingSinceMs;
     }
 
-    /** See {@link TaskEngine#endInput}. */
+    /** See {@link InputEnd#endInput}. */
     boolean endInput(Predicate<TaskId> isEnding, String node) {
         boolean hasChanged = false;
         isEndUnfinished = false;
@@ -256,7 +256,7 @@ final class TaskExecutor {
         return true;
     }
 
-    /** See {@link TaskEngine#isEndUnfinished}. */
+    /** See {@link InputEnd#isEndUnfinished}. */
     boolean isEndUnfinished() {
         return isEndUnfinished;
     }

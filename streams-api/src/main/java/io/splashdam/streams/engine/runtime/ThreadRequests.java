@@ -44,7 +44,7 @@ final class ThreadRequests {
     /** A request to commit as soon as a test, which this thread creates, becomes true. */
     private record Awaited(Function<TaskEngine, BooleanSupplier> check, CountDownLatch done) {}
 
-    /** A request for {@link TaskEngine#endInput}. It is repeated if its commit fails. */
+    /** A request for {@link InputEnd#endInput}. It is repeated if its commit fails. */
     private record EndInputRequest(Predicate<TaskEngine> step, CompletableFuture<Boolean> done) {}
 
     ThreadRequests(InstantSource clock) {
@@ -116,7 +116,7 @@ final class ThreadRequests {
         EndInputRequest request = endInputRequest;
         if (request != null && !tasks.isStandby() && tasks.canCommit()) {
             boolean hasChanged = request.step().test(tasks.engine());
-            if (!tasks.engine().isEndUnfinished()) {
+            if (!tasks.engine().inputEnd().isEndUnfinished()) {
                 endInputRequest = null;
                 request.done().complete(hasChanged);
             }
