@@ -21,6 +21,7 @@ import io.splashdam.streams.engine.restore.FollowedStores;
 import io.splashdam.streams.engine.runtime.GlobalStores;
 import io.splashdam.streams.engine.runtime.GlobalStreamThread;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.ThreadListener;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -51,7 +52,7 @@ public final class AppThreads {
     private final AppSettings config;
     private final InstanceContext context;
     private final LogClient logClient;
-    private final StreamThread.Listener listener;
+    private final ThreadListener listener;
     private final StateRestoreListener restoreListener;
     private final String server;
     private final List<StreamThread> threads = new CopyOnWriteArrayList<>();
@@ -76,7 +77,7 @@ public final class AppThreads {
             ProcessorTopology topology,
             Planning planning,
             InstanceContext context,
-            StreamThread.Listener listener,
+            ThreadListener listener,
             StateRestoreListener restoreListener,
             String server,
             StuckFunctions stuck,

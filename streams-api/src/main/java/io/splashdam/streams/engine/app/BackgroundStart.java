@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.log.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.ThreadListener;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -21,7 +21,7 @@ final class BackgroundStart {
     private static final long RETRY_DELAY_NS = 500_000_000;
 
     private final Runnable prepare;
-    private final StreamThread.Listener listener;
+    private final ThreadListener listener;
     private final Consumer<@Nullable Throwable> onDone;
     private final Thread thread;
     private final CountDownLatch answered = new CountDownLatch(1);
@@ -36,7 +36,7 @@ final class BackgroundStart {
      * @param onDone called once by the thread, with the failure, or with null after a success or a cancellation
      */
     BackgroundStart(
-            String name, Runnable prepare, StreamThread.Listener listener, Consumer<@Nullable Throwable> onDone) {
+            String name, Runnable prepare, ThreadListener listener, Consumer<@Nullable Throwable> onDone) {
         this.prepare = prepare;
         this.listener = listener;
         this.onDone = onDone;

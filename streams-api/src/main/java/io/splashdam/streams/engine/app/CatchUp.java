@@ -91,8 +91,9 @@ public record CatchUp(Lifecycle app) {
         // (docs/internals/order.md#the-order).
         OrderPlan order = app.started().planned().order();
         boolean isTimed = resolved.hasWatermarks() || order.isTimed();
-        Function<StreamThread, CountDownLatch> follow =
-                goal == Goal.PRESENT ? StreamThread::followWriters : StreamThread::endWaits;
+        Function<StreamThread, CountDownLatch> follow = goal == Goal.PRESENT
+                ? thread -> thread.latches().followWriters()
+                : thread -> thread.latches().endWaits();
         if (isTimed
                 && !(awaitWaits(goal, deadlineNs)
                         && awaitThreads(follow, deadlineNs)
@@ -129,13 +130,14 @@ public record CatchUp(Lifecycle app) {
         if (goal == Goal.END_KEEPING_WINDOWS && !app.started().hasAllTasks()) {
             Thread.sleep(InputWait.SHORT_MS);
         }
-        return goal != Goal.PRESENT || awaitThreads(StreamThread::followWaits, deadlineNs);
+        return goal != Goal.PRESENT || awaitThreads(thread -> thread.latches().followWaits(), deadlineNs);
     }
 
     /** Like the other requests to the log, this one may outlast a short timeout. A caller that repeats it would never get an answer. */
     private boolean awaitReplays(long deadlineNs) throws InterruptedException {
         long leastNs = Lifecycle.deadlineNs(MIN_REPLAY_WAIT);
-        return awaitThreads(StreamThread::followReplays, leastNs - deadlineNs > 0 ? leastNs : deadlineNs);
+        return awaitThreads(
+                thread -> thread.latches().followReplays(), leastNs - deadlineNs > 0 ? leastNs : deadlineNs);
     }
 
     private static boolean mayTakeReplays(ProcessorTopology resolved) {

@@ -17,6 +17,7 @@ import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.ThreadListener;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.time.ApplicationClock;
@@ -147,7 +148,7 @@ public record InstanceContext(
                 && !topology.subTopologies().isEmpty();
     }
 
-    StreamThread thread(int number, Supplier<ThreadTasks> tasks, StreamThread.Listener listener) {
+    StreamThread thread(int number, Supplier<ThreadTasks> tasks, ThreadListener listener) {
         return new StreamThread(
                 ids.streamThread(number), tasks, settings.commitIntervals(logClient), clock, metrics, listener);
     }

@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.runtime.ShutdownRequest;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.ThreadListener;
 import io.splashdam.streams.engine.stores.TableFormats;
 import io.splashdam.streams.engine.task.MisplacedKey;
 import io.splashdam.streams.engine.task.RequiredSerdes;
@@ -296,7 +297,7 @@ public final class Lifecycle {
     }
 
     /** Receives the events of all threads, on these threads. */
-    private final class ThreadEvents implements StreamThread.Listener {
+    private final class ThreadEvents implements ThreadListener {
         @Override
         public void running() {
             onRunning();

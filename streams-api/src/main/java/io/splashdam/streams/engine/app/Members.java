@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.StateUpdater;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.TaskEngine;
+import io.splashdam.streams.engine.runtime.ThreadListener;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -50,7 +51,7 @@ final class Members {
         this.server = server;
     }
 
-    StreamThread thread(int number, StreamThread.Listener listener) {
+    StreamThread thread(int number, ThreadListener listener) {
         String name = instance.ids().streamThread(number);
         return instance.thread(number, () -> threadTasks(number, name), listener);
     }

@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.restore.StateUpdater;
 import io.splashdam.streams.engine.runtime.StandaloneTasks;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.runtime.TaskEngine;
+import io.splashdam.streams.engine.runtime.ThreadListener;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.engine.settings.AppSettings;
 import java.time.InstantSource;
@@ -44,7 +45,7 @@ final class StandaloneThreads {
     }
 
     /** Returns one thread for each share of the tasks. They have not been started. */
-    List<StreamThread> create(StreamThread.Listener listener) {
+    List<StreamThread> create(ThreadListener listener) {
         return IntStream.rangeClosed(1, shares.size())
                 .mapToObj(number -> context.thread(number, () -> threadTasks(number, shares.get(number - 1)), listener))
                 .toList();

@@ -83,7 +83,7 @@ public final class ApplicationTotals {
         List<StreamThread> threads = app.hasRun() ? app.started().threads() : List.of();
         List<CountDownLatch> counts = threads.stream()
                 .filter(thread -> !thread.hasEnded())
-                .map(StreamThread::countWaitingResults)
+                .map(thread -> thread.latches().countWaitingResults())
                 .toList();
         for (CountDownLatch count : counts) {
             boolean unused = count.await(MAX_COUNT_SECONDS, TimeUnit.SECONDS);

@@ -171,7 +171,8 @@ public final class ManagedApplication {
     public BooleanSupplier pause() {
         streams.pause();
         Map<StreamThread, CountDownLatch> pauses = lifecycle.started().threads().stream()
-                .collect(Collectors.toMap(thread -> thread, StreamThread::followPause));
+                .collect(Collectors.toMap(
+                        thread -> thread, thread -> thread.latches().followPause()));
         return () -> pauses.entrySet().stream()
                 .allMatch(
                         each -> each.getValue().getCount() == 0 || each.getKey().hasEnded());

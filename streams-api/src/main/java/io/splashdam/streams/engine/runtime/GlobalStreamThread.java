@@ -3,7 +3,6 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
-import io.splashdam.streams.engine.runtime.StreamThread.Listener;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Map;
@@ -28,7 +27,7 @@ public final class GlobalStreamThread {
     private final Supplier<RecordSource> sources;
     private final Supplier<Map<String, Integer>> partitionCounts;
     private final InstantSource clock;
-    private final Listener listener;
+    private final ThreadListener listener;
     private final Thread thread;
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile @Nullable RecordSource source;
@@ -46,7 +45,7 @@ public final class GlobalStreamThread {
             Supplier<RecordSource> sources,
             Supplier<Map<String, Integer>> partitionCounts,
             InstantSource clock,
-            Listener listener) {
+            ThreadListener listener) {
         this.stores = stores;
         this.sources = sources;
         this.partitionCounts = partitionCounts;

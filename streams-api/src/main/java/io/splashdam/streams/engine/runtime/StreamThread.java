@@ -23,12 +23,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,12 +51,10 @@ public final class StreamThread {
     /** The number of further delays of a thread that fails while it is held, for example in a stored call of {@code mapAsync}. */
     private static final int MAX_HELD_DELAYS = 50;
 
-    private static final long MAX_ROUND_END_MS = 1_000;
-
     private final Supplier<ThreadTasks> taskFactory;
     private final CommitSchedule.Intervals commitIntervals;
     private final InstantSource clock;
-    private final Listener listener;
+    private final ThreadListener listener;
     private final AppMetrics appMetrics;
 
     /** Outlives the engines, because a flush that is too long for its transaction makes an engine fail. */
@@ -69,11 +63,11 @@ public final class StreamThread {
     private final RestartPolicy restartPolicy;
     private final ThreadRequests requests;
     private final WaitingResultsCounter waitingResults;
+    private final ThreadLatches latches;
     private final DropCounts drops;
     private final Thread thread;
 
-    /** Its thread starts with the first request for the progress of writers. */
-    private final ExecutorService background;
+    private final BackgroundRequests background;
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Replanning replanning = new Replanning();
@@ -92,53 +86,6 @@ public final class StreamThread {
     private volatile boolean isPaused;
     private volatile boolean hasEnded;
 
-    /** Receives state changes of the thread. All methods are called by the stream thread. */
-    public interface Listener {
-        /** Called when all stores have been restored and records are being processed. */
-        void running();
-
-        /** Called when the thread was running and has to restore the stores of newly assigned tasks. */
-        default void rebalancing() {}
-
-        /** Returns false, after a short wait, if records could overtake those of partitions that the plan lacks. */
-        default boolean knowsAllPartitions() {
-            return true;
-        }
-
-        /** Called when a source has read a key of another task. The next engine must have a plan that accepts the record. */
-        default void onMisplaced(MisplacedKey found) {
-            throw found;
-        }
-
-        /** Returns true if the work is started again for as long as the cluster does not respond. */
-        default boolean waitsForCluster() {
-            return false;
-        }
-
-        /**
-         * Called when the thread has failed. Returns true if a supervisor has accepted the failure. The thread then starts again
-         * from its last commit, but processes nothing while it {@linkplain #isHeld is held}.
-         *
-         * @param record the record that can be skipped, or null
-         */
-        default boolean isSupervised(Throwable failure, @Nullable FailedRecord record) {
-            return false;
-        }
-
-        /** Returns true while a supervisor pauses the threads after a failure. */
-        default boolean isHeld() {
-            return false;
-        }
-
-        /** Called when the thread has failed without a supervisor. Returns true if processing is to continue with a new engine. */
-        default boolean shouldReplace(Throwable failure) {
-            return false;
-        }
-
-        /** Called when the thread has ended. {@code failure} is null if it was closed normally. */
-        void ended(@Nullable Throwable failure);
-    }
-
     /** Creates the thread and its engine without starting the thread. */
     public StreamThread(
             String name,
@@ -146,7 +93,7 @@ public final class StreamThread {
             CommitSchedule.Intervals commitIntervals,
             InstantSource clock,
             AppMetrics appMetrics,
-            Listener listener) {
+            ThreadListener listener) {
         this.taskFactory = taskFactory;
         this.tasks = taskFactory.get();
         this.engine = tasks.engine();
@@ -160,13 +107,10 @@ public final class StreamThread {
         this.restartPolicy = new RestartPolicy(name);
         this.requests = new ThreadRequests(clock);
         this.waitingResults = new WaitingResultsCounter(clock);
+        this.latches = new ThreadLatches(requests, waitingResults, this::wakeup);
         this.drops = appMetrics.drops();
         this.thread = new Thread(() -> InputMemory.runWithShare(this::run), name);
-        this.background = Executors.newCachedThreadPool(work -> {
-            Thread reader = new Thread(work, name + "-reader");
-            reader.setDaemon(true);
-            return reader;
-        });
+        this.background = new BackgroundRequests(name);
     }
 
     /** Starts the thread. */
@@ -187,7 +131,7 @@ public final class StreamThread {
             listener.running();
         }
         try {
-            closeBackground();
+            background.close();
             failure = closeResources(failure);
             requests.rejectEndInput();
             logDrops(true);
@@ -412,16 +356,6 @@ public final class StreamThread {
         return failure;
     }
 
-    /** A request that outlasts the application would open the connections of the log client again. */
-    private void closeBackground() {
-        background.shutdownNow();
-        try {
-            var unused = background.awaitTermination(MAX_ROUND_END_MS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /** Returns {@link RunningTasks#store(String, int)}. May be called by any thread. */
     public @Nullable RawStore store(String name, int partition) {
         return engine.running().store(name, partition);
@@ -437,50 +371,9 @@ public final class StreamThread {
         return engine.committer().awaitPendingCommit(timeoutNs);
     }
 
-    /**
-     * Returns a latch that opens when the tasks have followed the present time of their writers, and have committed the
-     * results. May be called by any thread.
-     */
-    public CountDownLatch followWriters() {
-        return await(current -> current.dispatcher().checkTime(() -> true));
-    }
-
-    /** Returns a latch that opens when the records that have arrived by now no longer delay output. May be called by any thread. */
-    public CountDownLatch followWaits() {
-        return await(current -> current.dispatcher().checkWaits());
-    }
-
-    /** Ends the waits of the inputs, and then returns a latch like {@link #followWriters}. May be called by any thread. */
-    public CountDownLatch endWaits() {
-        return await(current -> current.inputEnd().endWaits());
-    }
-
-    /** Returns a latch that opens when the thread has noticed a {@link #pause}. May be called by any thread. */
-    public CountDownLatch followPause() {
-        return await(current -> current.dispatcher()::isPaused);
-    }
-
-    /** Returns such a latch for the dead letters that have been replayed until now. */
-    public CountDownLatch followReplays() {
-        return await(TaskEngine::checkReplays);
-    }
-
-    /** Returns a latch that opens when the tasks have counted their waiting results. May be called by any thread. */
-    public CountDownLatch countWaitingResults() {
-        CountDownLatch counted = new CountDownLatch(1);
-        // The caller need not wait for the commit, which a rebalance can delay.
-        await(current -> {
-            waitingResults.count(current);
-            counted.countDown();
-            return () -> true;
-        });
-        return counted;
-    }
-
-    private CountDownLatch await(Function<TaskEngine, BooleanSupplier> check) {
-        CountDownLatch done = requests.commitWhen(check);
-        wakeup();
-        return done;
+    /** Returns the latches with which other threads wait for this one. */
+    public ThreadLatches latches() {
+        return latches;
     }
 
     /** Returns true if this thread runs the task. May be called by any thread. */
@@ -495,7 +388,7 @@ public final class StreamThread {
 
     /**
      * Requests to make the changes durable that the stores hold in memory. Called by a
-     * housekeeping thread, after {@link Listener#running}.
+     * housekeeping thread, after {@link ThreadListener#running}.
      *
      * @param flusher waits for the disk, after this thread has written the changes
      */
