@@ -443,7 +443,7 @@ public class KafkaStreams implements AutoCloseable {
      */
     public Optional<String> addStreamThread() {
         try {
-            return app.addStreamThread();
+            return app.scaling().addStreamThread();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
@@ -465,7 +465,7 @@ public class KafkaStreams implements AutoCloseable {
      */
     public Optional<String> removeStreamThread(Duration timeout) {
         try {
-            return state().isRunningOrRebalancing() ? app.removeStreamThread(timeout) : Optional.empty();
+            return state().isRunningOrRebalancing() ? app.scaling().removeStreamThread(timeout) : Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();

@@ -2,6 +2,8 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.runtime.ThreadListener;
+import io.splashdam.streams.errors.MissingSourceTopicException;
+import io.splashdam.streams.errors.StreamsException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -35,8 +37,7 @@ final class BackgroundStart {
      * @param prepare is repeated until it succeeds, or the listener decides against another attempt
      * @param onDone called once by the thread, with the failure, or with null after a success or a cancellation
      */
-    BackgroundStart(
-            String name, Runnable prepare, ThreadListener listener, Consumer<@Nullable Throwable> onDone) {
+    BackgroundStart(String name, Runnable prepare, ThreadListener listener, Consumer<@Nullable Throwable> onDone) {
         this.prepare = prepare;
         this.listener = listener;
         this.onDone = onDone;
@@ -97,9 +98,22 @@ final class BackgroundStart {
         Thread.interrupted();
     }
 
+    /** Applications for Kafka Streams query global stores as soon as {@code start()} has returned. */
+    void awaitGlobalStores(AppThreads opened) {
+        try {
+            Throwable first = awaitFirstAnswer();
+            if (first == null) {
+                opened.awaitGlobalStores();
+            } else if (!(KafkaExceptions.of(first) instanceof MissingSourceTopicException)) {
+                throw new StreamsException("The global stores cannot be restored: " + first.getMessage(), first);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Waits until the first attempt that has reached the cluster is over. Returns its failure, or null. */
-    @Nullable
-    Throwable awaitFirstAnswer() throws InterruptedException {
+    private @Nullable Throwable awaitFirstAnswer() throws InterruptedException {
         answered.await();
         return firstFailure;
     }

@@ -1,26 +1,19 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.console.PushedReports;
-import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.engine.changes.Rescaling;
 import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.HostBroker;
-import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.monitor.Looks;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
-import io.splashdam.streams.engine.operator.FailedRecord;
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.runtime.ShutdownRequest;
 import io.splashdam.streams.engine.runtime.StreamThread;
-import io.splashdam.streams.engine.runtime.ThreadListener;
 import io.splashdam.streams.engine.stores.TableFormats;
-import io.splashdam.streams.engine.task.MisplacedKey;
 import io.splashdam.streams.engine.task.RequiredSerdes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.errors.MissingSourceTopicException;
 import io.splashdam.streams.errors.StreamsException;
 import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler;
 import io.splashdam.streams.errors.TopologyException;
@@ -30,25 +23,19 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops the threads of an instance, and derives its state from theirs. It implements these parts of {@link
- * KafkaStreams}.
+ * Starts and stops the threads of an instance. It implements these parts of {@link KafkaStreams}. {@link ThreadEvents}
+ * derives the state of the instance from the states of its threads.
  *
  * <p>Thread-safe. The lock of this object guards its fields, because several threads start, stop and fail it. Listeners
  * and handlers are called without it, and queries do not need it.
  */
 public final class Lifecycle {
-    private static final Logger log = LoggerFactory.getLogger(KafkaStreams.class);
-
     /** How long an embedded broker that is being closed waits for the instance. */
     private static final Duration HOST_TIMEOUT = Duration.ofSeconds(30);
 
@@ -57,15 +44,14 @@ public final class Lifecycle {
     private final Planning planning;
     private final StuckFunctions stuck;
     private final Looks looks;
-    private final ClientStates states = new ClientStates();
+    private final StateTransitions transitions;
     private final ThreadFailures threadFailures;
+    private final ThreadEvents events;
     private volatile boolean isPaused;
-    private volatile boolean hasRun;
     private volatile List<String> differences = List.of();
     private StateRestoreListener restoreListener = new StateRestoreListener() {};
     private @Nullable StandbyUpdateListener standbyListener;
     private volatile String server;
-    private volatile @Nullable Throwable failure;
     /** Null before the start. */
     private volatile @Nullable AppThreads threads;
 
@@ -73,16 +59,8 @@ public final class Lifecycle {
     /** True while the background start has not started the threads. */
     private boolean isPreparing;
 
-    private Runnable changeListener = () -> {};
-
     private Runnable leaveHost = () -> {};
-    private Runnable leaveConsole = () -> {};
     private Runnable endReports = () -> {};
-    private boolean isClosed;
-    private int starting;
-    private int alive;
-
-    private boolean isFailureReportedByCaller;
 
     /** Creates an instance in the state {@code CREATED}. */
     public Lifecycle(ProcessorTopology topology, InstanceContext context) {
@@ -91,6 +69,8 @@ public final class Lifecycle {
         }
         this.context = context;
         this.threadFailures = new ThreadFailures(context);
+        this.transitions = new StateTransitions(this, context);
+        this.events = new ThreadEvents(this, context, transitions, threadFailures);
         this.topology = StateNames.of(context.settings())
                 .applyTo(TableFormats.apply(topology, context.settings().given()));
         StartChecks.checkNames(this.topology, context.settings());
@@ -106,40 +86,34 @@ public final class Lifecycle {
     }
 
     public synchronized void setStateListener(KafkaStreams.@Nullable StateListener listener) {
-        expectCreated();
-        states.setListener(listener);
+        transitions.expectCreated();
+        transitions.setListener(listener);
     }
 
     /** Sets a listener for the pipeline. Unlike that of the user, it is called with the lock, so it must not block. */
     public synchronized void onChange(Runnable listener) {
-        changeListener = listener;
+        transitions.onChange(listener);
     }
 
     public synchronized void setUncaughtExceptionHandler(StreamsUncaughtExceptionHandler handler) {
-        expectCreated();
+        transitions.expectCreated();
         threadFailures.setHandler(handler);
     }
 
     public synchronized void setRestoreListener(StateRestoreListener listener) {
-        expectCreated();
+        transitions.expectCreated();
         restoreListener = listener;
     }
 
     public synchronized void setStandbyListener(@Nullable StandbyUpdateListener listener) {
-        expectCreated();
+        transitions.expectCreated();
         standbyListener = listener;
     }
 
     /** Sets the {@code host:port} at which others can query this instance, unless {@code application.server} is set. */
     public synchronized void advertise(String hostAndPort) {
-        expectCreated();
+        transitions.expectCreated();
         server = server.isEmpty() ? hostAndPort : server;
-    }
-
-    private void expectCreated() {
-        if (state() != State.CREATED) {
-            throw new IllegalStateException("Expected an application that has not been started, but it is " + state());
-        }
     }
 
     /**
@@ -149,7 +123,7 @@ public final class Lifecycle {
      * @throws StartFailure if a start would fail
      */
     public synchronized void check(Map<String, Integer> planned) {
-        expectCreated();
+        transitions.expectCreated();
         RequiredSerdes.check(
                 topology, context.settings().serdes(), context.exchange().omitsValues());
         AppThreads opened = open();
@@ -180,12 +154,12 @@ public final class Lifecycle {
             startInBackground();
         } else {
             startNow();
-            states.deliver();
+            transitions.deliver();
         }
     }
 
     private synchronized void startNow() {
-        expectCreated();
+        transitions.expectCreated();
         RequiredSerdes.check(
                 topology, context.settings().serdes(), context.exchange().omitsValues());
         ApplicationHost console = context.logClient().host() instanceof ApplicationHost host ? host : null;
@@ -199,9 +173,9 @@ public final class Lifecycle {
         }
         threads = opened;
         if (console != null) {
-            leaveConsole = console.show(this);
+            transitions.setLeaveConsole(console.show(this));
         }
-        moveTo(State.REBALANCING);
+        transitions.moveTo(State.REBALANCING);
         startThreads();
     }
 
@@ -210,30 +184,29 @@ public final class Lifecycle {
         AppThreads opened;
         BackgroundStart background;
         synchronized (this) {
-            expectCreated();
+            transitions.expectCreated();
             try {
                 opened = open();
             } catch (StartFailure e) {
                 throw KafkaExceptions.of(e);
             }
-            background = new BackgroundStart(
-                    context.applicationId() + "-start", opened::prepare, new ThreadEvents(), this::onPrepared);
+            background =
+                    new BackgroundStart(context.applicationId() + "-start", opened::prepare, events, this::onPrepared);
             backgroundStart = background;
             isPreparing = true;
             threads = opened;
-            moveTo(State.REBALANCING);
+            transitions.moveTo(State.REBALANCING);
             background.start();
         }
-        states.deliver();
+        transitions.deliver();
         if (!topology.globals().isEmpty()) {
-            awaitGlobalStores(opened, background);
+            background.awaitGlobalStores(opened);
         }
     }
 
     /** Does the part of the start that does not need the log. */
     private AppThreads open() {
-        AppThreads opened =
-                new AppThreads(topology, planning, context, new ThreadEvents(), restoreListener, server, stuck, looks);
+        AppThreads opened = new AppThreads(topology, planning, context, events, restoreListener, server, stuck, looks);
         opened.open(standbyListener);
         context.logClient().retain();
         HostBroker host = context.logClient().host();
@@ -243,9 +216,10 @@ public final class Lifecycle {
         return opened;
     }
 
-    private void release(AppThreads ended) {
+    /** Releases what {@link #open} has acquired. Requires the lock. */
+    void release(AppThreads ended) {
         endReports.run();
-        ended.releaseResources(isClosed && failure == null);
+        ended.releaseResources(transitions.isOrderly());
         context.logClient().close();
         leaveHost.run();
     }
@@ -255,7 +229,7 @@ public final class Lifecycle {
         synchronized (this) {
             if (cause != null) {
                 // Those who wait for the start must find its failure.
-                recordFailure(cause);
+                transitions.recordFailure(cause);
             }
             isPreparing = false;
             notifyAll();
@@ -264,134 +238,25 @@ public final class Lifecycle {
                 startThreads();
             } else {
                 started().discardThreads();
-                // The background start ends in place of the threads.
-                alive = 1;
+                events.onStartAbandoned();
             }
         }
         if (!isStarting) {
-            onEnded(cause);
+            events.onEnded(cause);
         }
-        states.deliver();
+        transitions.deliver();
     }
 
     private void startThreads() {
-        starting = started().count();
-        alive = starting;
+        events.onStarting(started().count());
         started().start(isPaused);
         InstanceReporter reporter = new InstanceReporter(this);
         endReports = context.logClient().pushReports(() -> new PushedReports(List.of(reporter.report()), List.of()));
     }
 
-    /** Applications for Kafka Streams query global stores as soon as {@code start()} has returned. */
-    private void awaitGlobalStores(AppThreads opened, BackgroundStart background) {
-        try {
-            Throwable first = background.awaitFirstAnswer();
-            if (first == null) {
-                opened.awaitGlobalStores();
-            } else if (!(KafkaExceptions.of(first) instanceof MissingSourceTopicException)) {
-                throw new StreamsException("The global stores cannot be restored: " + first.getMessage(), first);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Receives the events of all threads, on these threads. */
-    private final class ThreadEvents implements ThreadListener {
-        @Override
-        public void running() {
-            onRunning();
-            states.deliver();
-        }
-
-        @Override
-        public void rebalancing() {
-            onRebalancing();
-            states.deliver();
-        }
-
-        @Override
-        public boolean knowsAllPartitions() {
-            return started().knowsAllPartitions();
-        }
-
-        @Override
-        public void onMisplaced(MisplacedKey found) {
-            started().onMisplaced(found.source());
-        }
-
-        @Override
-        public boolean waitsForCluster() {
-            return context.waitsForCluster() && !context.settings().given().containsKey("cluster.timeout.ms");
-        }
-
-        @Override
-        public boolean isSupervised(Throwable failure, @Nullable FailedRecord record) {
-            return threadFailures.isSupervised(failure, record);
-        }
-
-        @Override
-        public boolean isHeld() {
-            return context.supervision().isHeld();
-        }
-
-        @Override
-        public boolean shouldReplace(Throwable failure) {
-            return threadFailures.shouldReplace(failure, Lifecycle.this::stopAllInstances);
-        }
-
-        @Override
-        public void ended(@Nullable Throwable failure) {
-            onEnded(failure);
-            states.deliver();
-        }
-    }
-
-    private synchronized void onRunning() {
-        starting--;
-        if (starting == 0 && state() == State.REBALANCING && failure == null) {
-            started().startFlushes(() -> state() == State.RUNNING);
-            hasRun = true;
-            moveTo(State.RUNNING);
-        }
-    }
-
-    private synchronized void onRebalancing() {
-        starting++;
-        if (state() == State.RUNNING) {
-            moveTo(State.REBALANCING);
-        }
-    }
-
-    private void stopAllInstances() {
-        moveTo(State.PENDING_ERROR);
-        started().threads().forEach(StreamThread::closeAllInstances);
-        states.deliver();
-    }
-
-    private void onEnded(@Nullable Throwable cause) {
-        if (cause != null) {
-            recordFailure(cause);
-        }
-        if (cause instanceof ShutdownRequest) {
-            // Leaving would begin another rebalance before all members have received the request.
-            started().threads().forEach(StreamThread::closeWithoutLeaving);
-        }
-        if (cause != null) {
-            started().close();
-        }
-        synchronized (this) {
-            alive--;
-            if (alive == 0) {
-                release(started());
-                moveTo(failure != null ? State.ERROR : State.NOT_RUNNING);
-            }
-        }
-    }
-
     /** Declares that the caller reports the failure that stops the application, so that the log need not repeat it. */
     public synchronized void leaveFailureToCaller() {
-        isFailureReportedByCaller = true;
+        transitions.leaveFailureToCaller();
     }
 
     /** Lets the console show why a recalculation would give other results. Replaces the texts of earlier calls. */
@@ -401,45 +266,6 @@ public final class Lifecycle {
 
     List<String> differences() {
         return differences;
-    }
-
-    /** Records the failure that stops the application, unless there is one already. */
-    private synchronized void recordFailure(Throwable cause) {
-        if (failure != null) {
-            return;
-        }
-        failure = cause;
-        moveTo(State.PENDING_ERROR);
-        if (isFailureReportedByCaller) {
-            log.debug("Application {} stops", context.applicationId(), cause);
-        } else if (cause instanceof StartFailure
-                || cause instanceof StateException
-                || cause instanceof ShutdownRequest) {
-            log.error("Application {} stops: {}", context.applicationId(), cause.getMessage());
-        } else {
-            log.error("Application {} stops: {}", context.applicationId(), cause.getMessage(), cause);
-        }
-    }
-
-    private synchronized void moveTo(State next) {
-        State before = state();
-        if (next.hasCompletedShutdown()) {
-            context.metrics().close();
-        }
-        states.moveTo(next);
-        leaveConsoleIfClosed();
-        notifyAll();
-        changeListener.run();
-        if (state() != before) {
-            log.info("Application {}: {} to {}", context.applicationId(), before, state());
-        }
-    }
-
-    /** An application that has failed stays on the console until it is closed. */
-    private void leaveConsoleIfClosed() {
-        if (isClosed && state().hasCompletedShutdown()) {
-            leaveConsole.run();
-        }
     }
 
     /** Implements {@link KafkaStreams#pause} and {@link KafkaStreams#resume}. */
@@ -455,49 +281,9 @@ public final class Lifecycle {
         return isPaused;
     }
 
-    /** Implements {@link KafkaStreams#addStreamThread}. */
-    public Optional<String> addStreamThread() throws InterruptedException {
-        StreamThread added;
-        synchronized (this) {
-            awaitPrepared(deadlineNs(ChronoUnit.FOREVER.getDuration()));
-            added = state().isRunningOrRebalancing() ? started().add() : null;
-            if (added == null) {
-                return Optional.empty();
-            }
-            alive++;
-            onRebalancing();
-            added.pause(isPaused);
-            added.start();
-        }
-        states.deliver();
-        return Optional.of(added.name());
-    }
-
-    /** Implements {@link KafkaStreams#removeStreamThread(Duration)}. */
-    public Optional<String> removeStreamThread(Duration timeout) throws InterruptedException {
-        long deadlineNs = deadlineNs(timeout);
-        StreamThread removed;
-        synchronized (this) {
-            if (!awaitPrepared(deadlineNs)) {
-                throw new TimeoutException(
-                        "No thread was removed, because the cluster has not responded within " + timeout);
-            }
-            // A thread that an earlier call has closed may still be blocked.
-            List<StreamThread> open = started().threads().stream()
-                    .filter(thread -> thread.state() != ThreadState.PENDING_SHUTDOWN && !thread.hasEnded())
-                    .toList();
-            if (!state().isRunningOrRebalancing() || open.size() < 2) {
-                return Optional.empty();
-            }
-            removed = open.get(open.size() - 1);
-            removed.close();
-        }
-        if (!removed.awaitEnd(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))) {
-            throw new TimeoutException(
-                    removed.name() + " has not stopped within " + timeout + "; it stops when it can");
-        }
-        started().remove(removed);
-        return Optional.of(removed.name());
+    /** Returns the operations that add or remove a stream thread. */
+    public ThreadScaling scaling() {
+        return new ThreadScaling(this, events, transitions);
     }
 
     /** Returns false if the background start has not ended before the deadline. */
@@ -519,11 +305,7 @@ public final class Lifecycle {
 
     /** Throws a {@link StreamsException} whose cause is the {@link #failure}, if there is one. */
     public void throwIfFailed() {
-        Throwable cause = failure;
-        if (cause != null) {
-            throw new StreamsException(
-                    "Application " + context.applicationId() + " has stopped: " + cause.getMessage(), cause);
-        }
+        transitions.throwIfFailed();
     }
 
     private synchronized boolean await(BooleanSupplier condition, long deadlineNs) throws InterruptedException {
@@ -553,7 +335,7 @@ public final class Lifecycle {
             }
             running.close();
         }
-        states.deliver();
+        transitions.deliver();
         long deadlineNs = deadlineNs(timeout);
         BackgroundStart background = backgroundStart;
         try {
@@ -567,15 +349,14 @@ public final class Lifecycle {
 
     /** Returns the threads that have to be closed, or null if the application has ended. */
     private synchronized @Nullable AppThreads beginShutdown() {
-        isClosed = true;
-        leaveConsoleIfClosed();
+        transitions.onClose();
         if (state() == State.CREATED) {
-            moveTo(State.NOT_RUNNING);
+            transitions.moveTo(State.NOT_RUNNING);
         }
         if (state().hasCompletedShutdown()) {
             return null;
         }
-        moveTo(State.PENDING_SHUTDOWN);
+        transitions.moveTo(State.PENDING_SHUTDOWN);
         BackgroundStart background = backgroundStart;
         if (background != null) {
             background.cancel();
@@ -597,12 +378,12 @@ public final class Lifecycle {
     }
 
     public State state() {
-        return states.state();
+        return transitions.state();
     }
 
     /** Returns true if the instance has reached the state {@code RUNNING} at some time. */
     public boolean hasRun() {
-        return hasRun;
+        return events.hasRun();
     }
 
     public StuckFunctions stuckFunctions() {
@@ -614,7 +395,7 @@ public final class Lifecycle {
     }
 
     public @Nullable Throwable failure() {
-        return failure;
+        return transitions.failure();
     }
 
     /** Returns the topology with the store formats of the settings. After the start, it is that of the plan. */
