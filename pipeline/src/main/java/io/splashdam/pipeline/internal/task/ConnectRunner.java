@@ -217,7 +217,7 @@ public final class ConnectRunner implements AutoCloseable {
 
     /** Returns a test for whether a sink has written the records that its topics have when the test is first called. */
     public BooleanSupplier writtenCheck(String name) {
-        return task(name) instanceof SinkTask sink ? sink.new WrittenCheck() : () -> true;
+        return task(name) instanceof SinkTask sink ? sink.writtenCheck() : () -> true;
     }
 
     private synchronized ConnectorTask task(String name) {

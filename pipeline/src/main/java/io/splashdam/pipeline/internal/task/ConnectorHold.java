@@ -28,13 +28,13 @@ public final class ConnectorHold {
         task.setHeld(isHeld);
         PendingReplacement replacement = replacements.get(task.name);
         if (replacement != null && task instanceof SinkTask sink) {
-            sink.setReplacement(replacement);
+            sink.preconditions().setReplacement(replacement);
         }
         if (owner != null && task instanceof SinkTask sink) {
-            sink.setOwner(owner);
+            sink.preconditions().setOwner(owner);
         }
         if (task instanceof SinkTask sink) {
-            sink.delayUntil(delays.getOrDefault(task.name, () -> true));
+            sink.preconditions().delayUntil(delays.getOrDefault(task.name, () -> true));
         }
         tasks.add(task);
     }

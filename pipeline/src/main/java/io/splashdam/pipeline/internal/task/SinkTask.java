@@ -25,23 +25,14 @@ import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.pipeline.GroupOffsets;
-import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
-import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies topics to a sink, starting at the offsets that the sink returns. The progress is also committed to the
@@ -52,28 +43,23 @@ import org.slf4j.LoggerFactory;
  * they are written again, with the same headers.
  */
 public final class SinkTask extends ConnectorTask {
-    private static final Logger log = LoggerFactory.getLogger(SinkTask.class);
-
-    /** The time between two checks for new partitions. */
-    private static final long CHECK_INTERVAL_MS = 2_000;
-
-    /** A sink that has read all records writes at most this often within {@code commit.interval.ms}. */
-    private static final int EARLY_WRITES_PER_INTERVAL = 10;
-
     private final String applicationId;
     private final String group;
     private final List<String> topics;
     private final SinkConnector connector;
     private final String system;
     private final LogClient logClient;
+    private final SinkTopics sinkTopics;
     private final PipelineRecords pipelineRecords;
-    private final DeadLetters deadLetters;
     private final SinkDecoder decoder;
     private final RowOrderCheck rowOrder;
     private final InputLags lags = new InputLags();
     private final PendingRecords pending;
-    /** The records whose dead letters are committed, but whose offsets are not. They are read again after a failure. */
-    private final Set<Place> lettered = new HashSet<>();
+    private final WriteSchedule schedule;
+    private final SinkRejections rejections;
+    private final SinkCompletion completion;
+    private final SinkPreconditions preconditions = new SinkPreconditions();
+    private final CorrectionOrder corrections = new CorrectionOrder();
 
     private @Nullable OutputTransaction transaction;
     private @Nullable Sink sink;
@@ -85,51 +71,17 @@ public final class SinkTask extends ConnectorTask {
     /** The ids by which the target knows the topics. They differ from those in the log after a move (ADR 240). */
     private Map<String, String> topicIdsInTarget = Map.of();
 
-    /** The ends of the unread corrections of a return. They precede new results, which can be in other partitions. */
-    private final Map<TopicPartition, Long> correctionEnds = new HashMap<>();
-
-    private final Map<TopicPartition, Long> afterCorrections = new HashMap<>();
-
     /** The offsets that were withdrawn when the sink was opened. */
     private Map<TopicPartition, OffsetRanges> skipped = Map.of();
 
     /** Is read when it is first needed. */
     private @Nullable Withdrawal withdrawal;
 
-    /** Null if the target need not be replaced. */
-    private volatile @Nullable PendingReplacement pendingReplacement;
-
-    /** Null if the sink is not a part of a pipeline. */
-    private volatile @Nullable TargetOwner owner;
-
-    /** Returns false while the offsets of the sink may still be changed. */
-    private volatile BooleanSupplier mayOpen = () -> true;
-
     /** Null unless the open sink is replacing its target. */
     private @Nullable SinkReplacement replacement;
 
     /** True if the open sink replaces rows by their keys. */
     private boolean isIdempotent;
-
-    private long nextCheckMs;
-    private long firstPendingMs;
-
-    /** The first write is never early, because a sink may choose its columns by the records of that write. */
-    private long nextEarlyWriteMs = Long.MAX_VALUE;
-
-    private volatile boolean isComplete = true;
-    private volatile boolean isCompletionRequested;
-
-    /** The offsets before which the sink has received all records. It is empty unless some of these records are unsaved. */
-    private volatile Map<TopicPartition, Long> buffered = Map.of();
-
-    private final AtomicLong completions = new AtomicLong();
-
-    private record Place(String topicId, TopicPartition partition, long offset) {
-        static Place of(SinkRecord record) {
-            return new Place(record.topicId(), record.partition(), record.offset());
-        }
-    }
 
     public SinkTask(
             String applicationId,
@@ -148,11 +100,14 @@ public final class SinkTask extends ConnectorTask {
         this.connector = connector;
         this.system = connector.system();
         this.logClient = logClient;
+        this.sinkTopics = new SinkTopics(name, this.topics, logClient, clock);
         this.pipelineRecords = new PipelineRecords(logClient, applicationId);
         this.rowOrder = new RowOrderCheck(name, system, () -> new Withdrawal(pipelineRecords));
-        this.deadLetters = new DeadLetters("sink", this);
         this.decoder = decoder;
         this.pending = new PendingRecords(settings.commitBytes(false));
+        this.schedule = new WriteSchedule(settings, pending, clock);
+        this.rejections = new SinkRejections(name, new DeadLetters("sink", this), pending, this::withdrawal);
+        this.completion = new SinkCompletion(this::wakeUp);
     }
 
     @Override
@@ -171,68 +126,15 @@ public final class SinkTask extends ConnectorTask {
         return new Ends(system, topics, group, "");
     }
 
-    /**
-     * Tests whether the records that the topics have at its first call have been written, so that live input does not prolong a wait.
-     * If only {@link BufferingSink#complete} is missing, it is requested. Owned by the thread that waits.
-     */
-    final class WrittenCheck implements BooleanSupplier {
-        private @Nullable EndOffsetCheck ends;
-
-        /** The number of completions when the records had been committed. */
-        private long earlierCompletions = Long.MAX_VALUE;
-
-        @Override
-        public boolean getAsBoolean() {
-            PendingReplacement due = dueReplacement();
-            if (due != null) {
-                // The pipeline releases the replacement when it has nothing else to wait for.
-                return !due.isReleased();
-            }
-            ends = ends != null ? ends : new EndOffsetCheck(group, topics, logClient);
-            if (!ends.isCommitted()) {
-                if (isBuffered(ends)) {
-                    requestCompletion();
-                }
-                return false;
-            }
-            earlierCompletions = Math.min(earlierCompletions, completions.get());
-            if (isComplete || completions.get() > earlierCompletions) {
-                return true;
-            }
-            requestCompletion();
-            return false;
-        }
-
-        private boolean isBuffered(EndOffsetCheck check) {
-            Map<TopicPartition, Long> offsets = buffered;
-            return !offsets.isEmpty() && check.partitions().stream().allMatch(each -> check.isReached(each, offsets));
-        }
-
-        private void requestCompletion() {
-            isCompletionRequested = true;
-            wakeUp();
-        }
+    /** Returns a new {@link WrittenCheck}. May be called by any thread. */
+    BooleanSupplier writtenCheck() {
+        return new WrittenCheck(
+                completion, preconditions::dueReplacement, () -> new EndOffsetCheck(group, topics, logClient));
     }
 
-    /** Must be called before the task starts. */
-    void setReplacement(PendingReplacement due) {
-        pendingReplacement = due;
-    }
-
-    /** Must be called before the task starts. */
-    void setOwner(TargetOwner ofTarget) {
-        owner = ofTarget;
-    }
-
-    /** Must be called before the task starts. */
-    void delayUntil(BooleanSupplier isReady) {
-        mayOpen = isReady;
-    }
-
-    /** Returns null if the target need not be replaced, or has been replaced. */
-    private @Nullable PendingReplacement dueReplacement() {
-        PendingReplacement due = pendingReplacement;
-        return due == null || due.isDone() ? null : due;
+    /** Returns the conditions for opening the sink. They must be set before the task starts. */
+    SinkPreconditions preconditions() {
+        return preconditions;
     }
 
     /** Returns {@link InputLags#measure}, which is empty until the sink has been opened. Called by any thread. */
@@ -255,14 +157,13 @@ public final class SinkTask extends ConnectorTask {
     void open() throws IOException {
         pending.clear();
         withdrawal = null;
-        correctionEnds.clear();
-        afterCorrections.clear();
+        corrections.clear();
         replacement = null;
-        PendingReplacement due = dueReplacement();
-        if ((due != null && !due.isReleased()) || !mayOpen.getAsBoolean()) {
+        PendingReplacement due = preconditions.dueReplacement();
+        if (!preconditions.areMet(due)) {
             return;
         }
-        TargetOwner ofTarget = owner;
+        TargetOwner ofTarget = preconditions.owner();
         if (ofTarget != null) {
             ofTarget.claim(name, connector);
         }
@@ -274,9 +175,9 @@ public final class SinkTask extends ConnectorTask {
         OutputTransaction opened = logClient.transaction(group, "sink");
         transaction = opened;
         opened.open();
-        partitions = partitions();
-        nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
-        topicIds = topicIds();
+        partitions = sinkTopics.partitions();
+        sinkTopics.scheduleCheck();
+        topicIds = sinkTopics.ids();
         rowOrder.onOpen(partitions.size(), topicIds);
         pipelineRecords.create();
         topicIdsInTarget = Arrival.firstTopicIds(pipelineRecords.read(), topicIds);
@@ -339,7 +240,7 @@ public final class SinkTask extends ConnectorTask {
         // A return can also happen while the sink runs.
         withdrawal = null;
         // The source notices only those topics that are created again after their assignment.
-        if (!topicIds().equals(topicIds)) {
+        if (!sinkTopics.ids().equals(topicIds)) {
             throw new RetriableFailure("one of the topics " + topics + " was deleted while " + name + " started", null);
         }
         // This also commits what the target has stored shortly before a crash.
@@ -353,10 +254,10 @@ public final class SinkTask extends ConnectorTask {
         if (isIdempotent && partitions.size() > 1) {
             long end = withdrawal().end(topicIds.getOrDefault(partition.topic(), ""), partition.partition());
             if (start < end && end <= logClient.endOffset(partition)) {
-                correctionEnds.put(partition, end);
+                corrections.add(partition, end);
             }
         }
-        afterCorrections.put(partition, correctionEnds.getOrDefault(partition, start));
+        corrections.onAssigned(partition, start);
         source.assign(partition, start);
         lags.advance(partition, start, InputLags.UNKNOWN_TIME);
     }
@@ -367,28 +268,6 @@ public final class SinkTask extends ConnectorTask {
                 .forEach(gap -> missed(partition.toString(), gap.from(), gap.end()));
     }
 
-    private Map<String, String> topicIds() {
-        Map<String, String> ids = new HashMap<>();
-        topics.forEach(topic -> ids.put(topic, logClient.topicId(topic)));
-        ids.values().removeIf(String::isEmpty);
-        return Map.copyOf(ids);
-    }
-
-    private List<TopicPartition> partitions() {
-        List<TopicPartition> all = new ArrayList<>();
-        for (String topic : topics) {
-            int count = logClient.partitionCount(topic);
-            if (count < 0) {
-                throw new StartFailure("Topic " + topic + ", which " + name
-                        + " reads, does not exist; create it before the connector starts");
-            }
-            for (int i = 0; i < count; i++) {
-                all.add(new TopicPartition(topic, i));
-            }
-        }
-        return all;
-    }
-
     @Override
     boolean work() throws IOException {
         try {
@@ -397,7 +276,7 @@ public final class SinkTask extends ConnectorTask {
             throw e;
         } catch (IOException e) {
             // A target that another log has taken over refuses the writes of this sink.
-            TargetOwner ofTarget = owner;
+            TargetOwner ofTarget = preconditions.owner();
             if (ofTarget != null) {
                 ofTarget.expectOwn(Map.of(name, connector));
             }
@@ -410,37 +289,29 @@ public final class SinkTask extends ConnectorTask {
             return openIfReleased();
         }
         boolean isEmpty = pending.isEmpty();
-        long waitMs = isEmpty ? settings.pollIntervalMs() : dueInMs(true);
+        long waitMs = isEmpty ? settings.pollIntervalMs() : schedule.dueInMs(true);
         RecordSource source = open(recordSource);
         SourceBatch batch = source.poll(waitMs);
-        if (batch != null && (correctionEnds.isEmpty() || correctionEnds.containsKey(batch.partition()))) {
+        if (batch != null && corrections.admits(batch.partition())) {
             if (isEmpty) {
-                firstPendingMs = clock.millis();
+                schedule.onFirstPending();
             }
-            long end = correctionEnds.getOrDefault(batch.partition(), Long.MAX_VALUE);
+            long end = corrections.end(batch.partition());
             addPending(batch, Math.min(end, batch.nextOffset()));
-            if (batch.nextOffset() >= end
-                    && correctionEnds.remove(batch.partition(), end)
-                    && correctionEnds.isEmpty()) {
-                afterCorrections.forEach(source::seek);
-            }
+            corrections.onRead(batch, end, source);
         }
-        if (!pending.isEmpty() && shouldRun() && dueInMs(batch == null) == 0) {
+        if (!pending.isEmpty() && shouldRun() && schedule.dueInMs(batch == null) == 0) {
             flush();
         }
         if (replacement != null) {
             publishIfComplete(replacement);
             return true;
         }
-        isComplete =
-                !(sink instanceof BufferingSink buffering) || buffering.complete(clock.millis(), isCompletionRequested);
+        completion.attempt(sink, clock);
         commitSaved(Map.of());
-        if (isComplete) {
-            isCompletionRequested = false;
-            completions.incrementAndGet();
-        }
+        completion.countIfComplete();
         open(progress).renewIfDue(clock.millis());
-        if (pending.isEmpty() && clock.millis() >= nextCheckMs) {
+        if (pending.isEmpty() && sinkTopics.isCheckDue()) {
             openAgainIfGrown();
         }
         // The poll has already waited, so the caller need not.
@@ -448,8 +319,7 @@ public final class SinkTask extends ConnectorTask {
     }
 
     private boolean openIfReleased() throws IOException {
-        PendingReplacement due = pendingReplacement;
-        if ((due != null && !due.isReleased()) || !mayOpen.getAsBoolean()) {
+        if (!preconditions.areMet()) {
             return false;
         }
         open();
@@ -466,18 +336,10 @@ public final class SinkTask extends ConnectorTask {
 
     /** A sink gets its partitions when it is opened. Must be called while no records are pending. */
     private void openAgainIfGrown() throws IOException {
-        nextCheckMs = clock.millis() + CHECK_INTERVAL_MS;
-        if (topics.stream().mapToInt(logClient::partitionCount).sum() > partitions.size()) {
+        if (sinkTopics.haveMorePartitionsThan(partitions.size())) {
             release();
             open();
         }
-    }
-
-    /** Returns how long the pending records may still wait for others. */
-    private long dueInMs(boolean hasReadAll) {
-        long nowMs = clock.millis();
-        long restMs = settings.commitIntervalMs() - Math.max(0, nowMs - firstPendingMs);
-        return pending.isFull() ? 0 : Math.max(0, hasReadAll ? Math.min(restMs, nextEarlyWriteMs - nowMs) : restMs);
     }
 
     private void addPending(SourceBatch batch, long end) throws IOException {
@@ -509,14 +371,14 @@ public final class SinkTask extends ConnectorTask {
         if (replacement == null && open(progress).isInTarget()) {
             open(progress).announce(next);
         }
-        isComplete = false;
+        completion.onWrite();
         boolean isWritten = false;
         while (!isWritten) {
             try {
                 rowOrder.onWritten(to, left, decoder.write(to, left, next), pending::allHeaders);
                 isWritten = true;
             } catch (RejectedRecords e) {
-                reject(e, commit, left);
+                rejected.add(rejections.reject(e, commit, left, topicIds, isIdempotent));
             } catch (RetriableFailure e) {
                 commitWritten(e.writtenOffsets());
                 throw e;
@@ -524,7 +386,7 @@ public final class SinkTask extends ConnectorTask {
         }
         if (replacement != null) {
             replacement.onWritten(next);
-            lettered.removeIf(place -> place.offset < next.getOrDefault(place.partition, 0L));
+            rejections.onReplaced(next);
         } else {
             commitSaved(next);
         }
@@ -532,7 +394,7 @@ public final class SinkTask extends ConnectorTask {
 
         records.add(left.size());
         if (!left.isEmpty()) {
-            nextEarlyWriteMs = clock.millis() + settings.commitIntervalMs() / EARLY_WRITES_PER_INTERVAL;
+            schedule.onWritten();
         }
         pending.clear();
         onCommitted();
@@ -541,13 +403,13 @@ public final class SinkTask extends ConnectorTask {
     private void commitSaved(Map<TopicPartition, Long> next) {
         Map<TopicPartition, Long> unsaved =
                 sink instanceof BufferingSink buffering ? buffering.unsavedOffsets() : Map.of();
-        if (next.isEmpty() && buffered.isEmpty()) {
+        if (next.isEmpty() && completion.buffered().isEmpty()) {
             return;
         }
         SinkProgress saving = open(progress);
         saving.commitSaved(next, unsaved);
-        buffered = unsaved.isEmpty() ? Map.of() : saving.received();
-        lettered.removeIf(place -> saving.isCommitted(place.partition, place.offset));
+        completion.setBuffered(unsaved.isEmpty() ? Map.of() : saving.received());
+        rejections.onCommitted(saving);
     }
 
     private void commitWritten(Map<TopicPartition, Long> written) {
@@ -565,33 +427,6 @@ public final class SinkTask extends ConnectorTask {
             withdrawal = new Withdrawal(pipelineRecords);
         }
         return withdrawal;
-    }
-
-    private void reject(RejectedRecords failure, OutputTransaction commit, List<SinkRecord> left) {
-        List<Place> written = new ArrayList<>();
-        for (SinkRecord record : left) {
-            String reason = lettered.contains(Place.of(record))
-                    ? null
-                    : failure.reasons().get(record);
-            String topicId = topicIds.getOrDefault(record.partition().topic(), "");
-            if (reason != null && !withdrawal().includes(record, topicId)) {
-                Header line = LineHeader.find(pending.allHeaders(record));
-                deadLetters.reject(commit, record, line, reason, isIdempotent);
-                written.add(Place.of(record));
-            } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
-                log.warn(
-                        "{} keeps a row that an undone version has written, unless a new result replaces it: {}",
-                        name,
-                        reason);
-            }
-        }
-        if (!left.removeIf(failure.reasons()::containsKey)) {
-            throw new IllegalStateException("Expected " + name + " to reject records that it was given, but got "
-                    + failure.reasons().size() + " others");
-        }
-        commit.commit();
-        lettered.addAll(written);
-        rejected.add(written.size());
     }
 
     @Override
@@ -622,7 +457,7 @@ public final class SinkTask extends ConnectorTask {
         transaction = null;
         sink = null;
         recordSource = null;
-        buffered = Map.of();
+        completion.setBuffered(Map.of());
         try (OutputTransaction closing = openTransaction;
                 RecordSource alsoClosing = openSource;
                 Sink thirdClosing = openSink) {
@@ -630,6 +465,6 @@ public final class SinkTask extends ConnectorTask {
                 closing.abort();
             }
         }
-        isComplete = true;
+        completion.onClosed();
     }
 }

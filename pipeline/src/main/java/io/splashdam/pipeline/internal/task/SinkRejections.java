@@ -1,0 +1,94 @@
+package io.splashdam.pipeline.internal.task;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.connector.RejectedRecords;
+import io.splashdam.pipeline.connector.SinkRecord;
+import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.source.LineHeader;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.common.header.Header;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the dead letters for the records that a sink rejects.
+ *
+ * <p>Owned by the thread of the {@link SinkTask}.
+ */
+final class SinkRejections {
+    private static final Logger log = LoggerFactory.getLogger(SinkTask.class);
+
+    private final String name;
+    private final DeadLetters deadLetters;
+    private final PendingRecords pending;
+    private final Supplier<Withdrawal> withdrawal;
+
+    /** The records whose dead letters are committed, but whose offsets are not. They are read again after a failure. */
+    private final Set<Place> lettered = new HashSet<>();
+
+    private record Place(String topicId, TopicPartition partition, long offset) {
+        static Place of(SinkRecord record) {
+            return new Place(record.topicId(), record.partition(), record.offset());
+        }
+    }
+
+    SinkRejections(String name, DeadLetters deadLetters, PendingRecords pending, Supplier<Withdrawal> withdrawal) {
+        this.name = name;
+        this.deadLetters = deadLetters;
+        this.pending = pending;
+        this.withdrawal = withdrawal;
+    }
+
+    /**
+     * Commits the dead letters of the rejected records, and removes these records from {@code left}.
+     *
+     * @param topicIds the ids of the topics in the log
+     * @return the number of new dead letters
+     */
+    int reject(
+            RejectedRecords failure,
+            OutputTransaction commit,
+            List<SinkRecord> left,
+            Map<String, String> topicIds,
+            boolean isIdempotent) {
+        List<Place> written = new ArrayList<>();
+        for (SinkRecord record : left) {
+            String reason = lettered.contains(Place.of(record))
+                    ? null
+                    : failure.reasons().get(record);
+            String topicId = topicIds.getOrDefault(record.partition().topic(), "");
+            if (reason != null && !withdrawal.get().includes(record, topicId)) {
+                Header line = LineHeader.find(pending.allHeaders(record));
+                deadLetters.reject(commit, record, line, reason, isIdempotent);
+                written.add(Place.of(record));
+            } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
+                log.warn(
+                        "{} keeps a row that an undone version has written, unless a new result replaces it: {}",
+                        name,
+                        reason);
+            }
+        }
+        if (!left.removeIf(failure.reasons()::containsKey)) {
+            throw new IllegalStateException("Expected " + name + " to reject records that it was given, but got "
+                    + failure.reasons().size() + " others");
+        }
+        commit.commit();
+        lettered.addAll(written);
+        return written.size();
+    }
+
+    /** Forgets the records before these offsets, which have been written to a replacement of the target. */
+    void onReplaced(Map<TopicPartition, Long> next) {
+        lettered.removeIf(place -> place.offset < next.getOrDefault(place.partition, 0L));
+    }
+
+    /** Forgets the records whose offsets are committed. */
+    void onCommitted(SinkProgress progress) {
+        lettered.removeIf(place -> progress.isCommitted(place.partition, place.offset));
+    }
+}
