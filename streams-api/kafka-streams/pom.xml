@@ -82,9 +82,9 @@
                     <include>io/splashdam/broker/cluster/ApplicationsTopic.*</include>
                     <include>io/splashdam/broker/cluster/TopicPartition.*</include>
                     <include>io/splashdam/broker/cluster/security/ScramMechanism*</include>
-                    <include>io/splashdam/broker/config/NearestKey*</include>
-                    <include>io/splashdam/broker/config/NumericSetting*</include>
-                    <include>io/splashdam/broker/config/Unit*</include>
+                    <include>io/splashdam/broker/config/setting/NearestKey*</include>
+                    <include>io/splashdam/broker/config/setting/NumericSetting*</include>
+                    <include>io/splashdam/broker/config/setting/Unit*</include>
                     <include>io/splashdam/broker/console/*Report*</include>
                     <include>io/splashdam/broker/console/WaitingResults*</include>
                     <include>io/splashdam/broker/console/StepReason*</include>

@@ -3,7 +3,7 @@ package io.splashdam.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.backup.Manifest;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

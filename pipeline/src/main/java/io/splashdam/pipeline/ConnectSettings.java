@@ -1,6 +1,6 @@
 package io.splashdam.pipeline;
 
-import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.broker.config.setting.NumericSetting;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

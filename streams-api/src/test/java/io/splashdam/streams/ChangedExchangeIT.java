@@ -5,7 +5,7 @@ import static io.splashdam.streams.Rig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.changes.StateChange;

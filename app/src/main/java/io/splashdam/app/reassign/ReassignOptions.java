@@ -1,6 +1,6 @@
 package io.splashdam.app.reassign;
 
-import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.broker.config.setting.NumericSetting;
 import io.splashdam.shell.CommandFailure;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.splashdam.app.secure;
 
 import io.splashdam.app.stopped.DataFormat;
-import io.splashdam.broker.config.Endpoint;
-import io.splashdam.broker.config.IpLiteral;
+import io.splashdam.broker.config.setting.Endpoint;
+import io.splashdam.broker.config.setting.IpLiteral;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.server.tls.CertificateAuthority;
 import io.splashdam.server.tls.Identity;

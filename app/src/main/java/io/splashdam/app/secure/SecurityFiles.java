@@ -1,6 +1,6 @@
 package io.splashdam.app.secure;
 
-import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.controller.NewUsers;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

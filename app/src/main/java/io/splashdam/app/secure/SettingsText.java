@@ -1,7 +1,7 @@
 package io.splashdam.app.secure;
 
-import io.splashdam.broker.config.NodeLogin;
-import io.splashdam.broker.config.Secret;
+import io.splashdam.broker.config.security.NodeLogin;
+import io.splashdam.broker.config.setting.Secret;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;

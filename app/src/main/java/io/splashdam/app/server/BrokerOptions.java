@@ -2,7 +2,7 @@ package io.splashdam.app.server;
 
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.BrokerConfigSources;
-import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.storage.Schemes;
 import io.splashdam.shell.CommandFailure;

@@ -5,7 +5,7 @@ import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
-import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.PropertiesFile;
 import io.splashdam.streams.engine.kafka.ClusterUsers;

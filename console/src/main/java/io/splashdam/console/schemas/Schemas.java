@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.SchemaRegistryFactory;
 import io.splashdam.broker.cluster.ClusterImage;
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.console.http.Refusal;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.SchemaReader;

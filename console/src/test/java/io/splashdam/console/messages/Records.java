@@ -8,7 +8,7 @@ import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import io.splashdam.broker.local.LocalReader;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;

@@ -2,8 +2,8 @@ package io.splashdam.console.topics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.config.TopicConfig;
+import io.splashdam.broker.config.setting.ConfigChange;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,7 +3,7 @@ package io.splashdam.broker;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.BrokerConfigSources;
 import io.splashdam.broker.config.ClusterConfig;
-import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.broker.storage.Schemes;

@@ -1,6 +1,6 @@
 package io.splashdam.broker;
 
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.broker.console.ConsoleFactory;
 import java.io.IOException;
 

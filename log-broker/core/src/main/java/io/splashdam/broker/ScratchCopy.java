@@ -3,7 +3,7 @@ package io.splashdam.broker;
 import io.splashdam.broker.backup.Backup;
 import io.splashdam.broker.backup.BackupFile;
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;

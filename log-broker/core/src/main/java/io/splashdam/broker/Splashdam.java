@@ -2,7 +2,7 @@ package io.splashdam.broker;
 
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ListenerConfig;
-import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.local.TopicAdmin;
 import io.splashdam.broker.log.disk.FileDisk;

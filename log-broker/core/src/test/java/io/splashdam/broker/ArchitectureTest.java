@@ -47,6 +47,8 @@ class ArchitectureTest {
             Set.of("coordinator", "coordinator.assignor", "quorum", "follower", "access", "quota"),
             Set.of("ring"),
             Set.of("partition", "config", "log.repair"),
+            Set.of("config.security"),
+            Set.of("config.setting"),
             Set.of("log.directory", "replication", "history"),
             Set.of("log.cleaner", "log.recovery"),
             Set.of("log.journal"),

@@ -8,7 +8,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.BrokerImage;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ListenerConfig;
-import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.peer.ControlPlane;
 import io.splashdam.broker.process.FreePorts;

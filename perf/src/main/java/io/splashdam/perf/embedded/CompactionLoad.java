@@ -4,7 +4,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.compaction.CleanablePart;
-import io.splashdam.broker.config.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigChange;
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.ring.AppendCallback;

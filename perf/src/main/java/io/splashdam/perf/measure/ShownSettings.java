@@ -1,6 +1,6 @@
 package io.splashdam.perf.measure;
 
-import io.splashdam.broker.config.Secret;
+import io.splashdam.broker.config.setting.Secret;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -5,7 +5,7 @@ import io.splashdam.broker.SchemaRegistryFactory;
 import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.config.ConsoleConfig;
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.ConsolePort;
 import io.splashdam.broker.console.HttpQuotas;

@@ -5,7 +5,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.broker.config.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigChange;
 import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;

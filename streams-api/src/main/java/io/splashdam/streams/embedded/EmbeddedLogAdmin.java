@@ -4,7 +4,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.broker.config.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigChange;
 import io.splashdam.broker.coordinator.group.ListedGroup;
 import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
 import io.splashdam.broker.coordinator.routing.ShareOffsets;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;

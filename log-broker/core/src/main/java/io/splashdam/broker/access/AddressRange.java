@@ -1,6 +1,6 @@
 package io.splashdam.broker.access;
 
-import io.splashdam.broker.config.IpLiteral;
+import io.splashdam.broker.config.setting.IpLiteral;
 import java.net.InetAddress;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.splashdam.broker.access;
 
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.splashdam.broker.access;
 
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.IpLiteral;
+import io.splashdam.broker.config.setting.IpLiteral;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;

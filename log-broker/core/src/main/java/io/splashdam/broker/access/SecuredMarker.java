@@ -1,7 +1,7 @@
 package io.splashdam.broker.access;
 
 import io.splashdam.broker.config.AuthenticationConfig;
-import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;

@@ -1,5 +1,18 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.security.AuthenticationSettings;
+import io.splashdam.broker.config.security.KeyStoreConfig;
+import io.splashdam.broker.config.security.ListenerScope;
+import io.splashdam.broker.config.security.ListenerSecurity;
+import io.splashdam.broker.config.security.NodeLogin;
+import io.splashdam.broker.config.security.SaslConfig;
+import io.splashdam.broker.config.security.SecurityProtocol;
+import io.splashdam.broker.config.security.TlsConfig;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Endpoint;
+import io.splashdam.broker.config.setting.Secret;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

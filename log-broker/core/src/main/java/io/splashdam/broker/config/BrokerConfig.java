@@ -1,5 +1,16 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.security.AuthorizerConfig;
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigDescription;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.ConfigProblems;
+import io.splashdam.broker.config.setting.ConfigProviders;
+import io.splashdam.broker.config.setting.Endpoint;
+import io.splashdam.broker.config.setting.NearestKey;
+import io.splashdam.broker.config.setting.Secret;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Budgets;
 import java.util.ArrayList;

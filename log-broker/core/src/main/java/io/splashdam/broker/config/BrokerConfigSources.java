@@ -1,5 +1,10 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.security.SecurityDirectory;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.ConfigProblems;
+import io.splashdam.broker.config.setting.ConfigProviders;
+import io.splashdam.broker.config.setting.Settings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;

@@ -1,5 +1,7 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Settings;
 import io.splashdam.broker.log.cleaner.CleanerConfig;
 
 /**

@@ -1,5 +1,9 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Endpoint;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,12 @@
 package io.splashdam.broker.config;
 
-import io.splashdam.broker.config.ConfigDescription.Synonym;
 import io.splashdam.broker.config.TopicSettings.TopicSetting;
+import io.splashdam.broker.config.security.AuthenticationSettings;
+import io.splashdam.broker.config.setting.ConfigDescription;
+import io.splashdam.broker.config.setting.ConfigDescription.Synonym;
+import io.splashdam.broker.config.setting.ConfigSource;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,5 +1,7 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Settings;
 import java.util.List;
 import java.util.Map;
 

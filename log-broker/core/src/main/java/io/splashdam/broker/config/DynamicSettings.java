@@ -1,5 +1,13 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.security.AuthenticationSettings;
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.ConfigType;
+import io.splashdam.broker.config.setting.NearestKey;
+import io.splashdam.broker.config.setting.Secret;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

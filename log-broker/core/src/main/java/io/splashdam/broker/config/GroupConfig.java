@@ -1,5 +1,9 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Settings;
+import io.splashdam.broker.config.setting.Unit;
 import java.util.List;
 import java.util.Map;
 

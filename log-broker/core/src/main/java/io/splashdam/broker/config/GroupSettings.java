@@ -1,8 +1,12 @@
 package io.splashdam.broker.config;
 
-import static io.splashdam.broker.config.Unit.MS;
-import static io.splashdam.broker.config.Unit.NONE;
+import static io.splashdam.broker.config.setting.Unit.MS;
+import static io.splashdam.broker.config.setting.Unit.NONE;
 
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.NearestKey;
+import io.splashdam.broker.config.setting.Setting;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

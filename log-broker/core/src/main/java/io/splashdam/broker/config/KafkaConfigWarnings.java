@@ -1,5 +1,6 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

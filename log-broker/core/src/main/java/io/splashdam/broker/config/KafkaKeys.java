@@ -1,5 +1,8 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.security.AuthenticationSettings;
+import io.splashdam.broker.config.security.SaslConfig;
+import io.splashdam.broker.config.setting.ConfigProviders;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,8 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
+import io.splashdam.broker.config.setting.Unit;
 import io.splashdam.broker.limit.Budget;
 import io.splashdam.broker.limit.Budgets;
 import java.util.List;

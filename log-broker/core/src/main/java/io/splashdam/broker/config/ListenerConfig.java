@@ -1,5 +1,6 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

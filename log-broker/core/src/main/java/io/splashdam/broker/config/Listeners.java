@@ -1,5 +1,9 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.security.SecurityProtocol;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Endpoint;
+import io.splashdam.broker.config.setting.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

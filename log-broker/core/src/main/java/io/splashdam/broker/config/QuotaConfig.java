@@ -1,5 +1,10 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.IpLiteral;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
+import io.splashdam.broker.config.setting.Unit;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;

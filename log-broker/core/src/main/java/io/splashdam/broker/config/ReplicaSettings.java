@@ -1,5 +1,6 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.Settings;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;

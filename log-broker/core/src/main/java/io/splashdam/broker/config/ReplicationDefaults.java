@@ -1,5 +1,8 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
+
 /**
  * Holds the settings for the replicas of new topics in a cluster. A factor is -1 if it is not set, and then depends on the
  * number of brokers.

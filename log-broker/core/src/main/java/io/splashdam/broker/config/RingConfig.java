@@ -1,5 +1,8 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Settings;
+
 /**
  * Holds the limits of the ring, which passes batches to the log.
  *

@@ -1,5 +1,8 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Unit;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the controller of a cluster access to the definitions of the settings that it stores. */

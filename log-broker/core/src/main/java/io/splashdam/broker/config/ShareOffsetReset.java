@@ -1,5 +1,6 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.ConfigException;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 

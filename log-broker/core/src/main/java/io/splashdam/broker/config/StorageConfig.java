@@ -1,5 +1,7 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.Settings;
+
 /**
  * Holds the configuration of the data directory.
  *

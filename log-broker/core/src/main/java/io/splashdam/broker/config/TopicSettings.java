@@ -1,11 +1,13 @@
 package io.splashdam.broker.config;
 
-import static io.splashdam.broker.config.Unit.BYTES;
-import static io.splashdam.broker.config.Unit.HOURS;
-import static io.splashdam.broker.config.Unit.MINUTES;
-import static io.splashdam.broker.config.Unit.MS;
-import static io.splashdam.broker.config.Unit.NONE;
+import static io.splashdam.broker.config.setting.Unit.BYTES;
+import static io.splashdam.broker.config.setting.Unit.HOURS;
+import static io.splashdam.broker.config.setting.Unit.MINUTES;
+import static io.splashdam.broker.config.setting.Unit.MS;
+import static io.splashdam.broker.config.setting.Unit.NONE;
 
+import io.splashdam.broker.config.setting.ConfigType;
+import io.splashdam.broker.config.setting.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.splashdam.broker.console;
 
 import io.splashdam.broker.config.ConsoleConfig;
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.splashdam.broker.controller;
 
-import io.splashdam.broker.config.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigChange;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -2,8 +2,8 @@ package io.splashdam.broker.controller;
 
 import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.config.ConfigChange;
 import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.config.setting.ConfigChange;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.limit.Owner;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigChange;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.limit.Budgets;
 import io.splashdam.broker.limit.KeyedLedger;

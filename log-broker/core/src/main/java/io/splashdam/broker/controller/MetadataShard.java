@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TransactionVersion;
-import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.MetadataCommand.BrokerConfigured;
 import io.splashdam.broker.controller.MetadataCommand.CommandsCounted;

@@ -7,7 +7,7 @@ import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.Acl;
 import io.splashdam.broker.cluster.security.QuotaEntity;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigChange;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

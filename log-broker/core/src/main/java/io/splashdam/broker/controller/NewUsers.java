@@ -5,7 +5,7 @@ import io.splashdam.broker.cluster.security.Passwords;
 import io.splashdam.broker.cluster.security.SaltedPassword;
 import io.splashdam.broker.cluster.security.ScramMechanism;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.observe.EventLine;

@@ -2,8 +2,8 @@ package io.splashdam.broker.quota;
 
 import io.splashdam.broker.cluster.security.QuotaEntity;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.IpLiteral;
 import io.splashdam.broker.config.QuotaConfig;
+import io.splashdam.broker.config.setting.IpLiteral;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;

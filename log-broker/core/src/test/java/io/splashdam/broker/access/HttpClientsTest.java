@@ -2,7 +2,7 @@ package io.splashdam.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.config.IpLiteral;
+import io.splashdam.broker.config.setting.IpLiteral;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

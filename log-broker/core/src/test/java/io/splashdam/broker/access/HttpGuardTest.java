@@ -2,7 +2,7 @@ package io.splashdam.broker.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.config.IpLiteral;
+import io.splashdam.broker.config.setting.IpLiteral;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

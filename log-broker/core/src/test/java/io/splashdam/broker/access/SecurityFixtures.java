@@ -12,7 +12,7 @@ import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.cluster.security.SaltedPassword;
 import io.splashdam.broker.cluster.security.ScramMechanism;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import io.splashdam.broker.quota.QuotaType;
 import java.security.GeneralSecurityException;
 import java.util.Collection;

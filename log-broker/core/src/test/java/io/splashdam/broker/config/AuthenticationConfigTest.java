@@ -3,6 +3,12 @@ package io.splashdam.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.config.security.ListenerSecurity;
+import io.splashdam.broker.config.security.PrincipalRules;
+import io.splashdam.broker.config.security.TlsConfig;
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package io.splashdam.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Setting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

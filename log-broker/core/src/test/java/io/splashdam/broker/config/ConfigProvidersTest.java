@@ -3,6 +3,8 @@ package io.splashdam.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.config.security.TlsConfig;
+import io.splashdam.broker.config.setting.ConfigProviders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

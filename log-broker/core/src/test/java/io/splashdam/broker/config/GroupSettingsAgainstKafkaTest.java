@@ -3,6 +3,9 @@ package io.splashdam.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Setting;
 import io.splashdam.broker.process.Soak;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package io.splashdam.broker.config;
 
+import io.splashdam.broker.config.setting.Setting;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;

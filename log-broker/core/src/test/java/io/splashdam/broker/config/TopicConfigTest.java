@@ -1,13 +1,19 @@
 package io.splashdam.broker.config;
 
-import static io.splashdam.broker.config.ConfigChange.Op.APPEND;
-import static io.splashdam.broker.config.ConfigChange.Op.DELETE;
-import static io.splashdam.broker.config.ConfigChange.Op.SET;
-import static io.splashdam.broker.config.ConfigChange.Op.SUBTRACT;
+import static io.splashdam.broker.config.setting.ConfigChange.Op.APPEND;
+import static io.splashdam.broker.config.setting.ConfigChange.Op.DELETE;
+import static io.splashdam.broker.config.setting.ConfigChange.Op.SET;
+import static io.splashdam.broker.config.setting.ConfigChange.Op.SUBTRACT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.splashdam.broker.config.ConfigDescription.Synonym;
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigDescription;
+import io.splashdam.broker.config.setting.ConfigDescription.Synonym;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.ConfigSource;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Unit;
 import io.splashdam.broker.log.CompactionConfig;
 import io.splashdam.broker.log.Durability;
 import io.splashdam.broker.log.LogConfig;

@@ -2,6 +2,7 @@ package io.splashdam.broker.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.config.setting.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.splashdam.broker.access.Caller;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.metadata.SecurityConverter;
 import io.splashdam.kraft.raft.LatestImage;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.broker.supervision.LargeAllocations;
 import io.splashdam.kraft.concurrent.Components;
 import io.splashdam.kraft.formation.NodeStatus;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.controller;
 
-import io.splashdam.broker.config.Endpoint;
-import io.splashdam.broker.config.SecurityProtocol;
+import io.splashdam.broker.config.security.SecurityProtocol;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.kraft.concurrent.TaskThread;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import io.splashdam.kraft.rpc.ControllerChannel;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.broker.config.AuthorizerConfig;
 import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.ListenerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import io.splashdam.kraft.metadata.FeatureLevels;
 import java.util.List;
 import java.util.Map;

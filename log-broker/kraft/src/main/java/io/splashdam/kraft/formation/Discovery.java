@@ -1,7 +1,7 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.config.ClusterConfig;
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.rpc.BlockingConnection;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;

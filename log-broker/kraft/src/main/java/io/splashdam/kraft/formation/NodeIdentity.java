@@ -1,6 +1,6 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.log.directory.DirectoryFormat;
 import io.splashdam.kraft.storage.Fields;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.ControlPlaneFactory;
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.broker.log.directory.DirectoryFormat;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;

@@ -1,7 +1,7 @@
 package io.splashdam.kraft.formation;
 
 import io.splashdam.broker.ControlPlaneFactory.RebuildReport;
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.broker.log.PartitionMetadata;
 import io.splashdam.broker.log.disk.DirectoryUnusableException;
 import io.splashdam.broker.log.disk.Disk;

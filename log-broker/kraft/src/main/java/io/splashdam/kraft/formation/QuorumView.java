@@ -1,6 +1,6 @@
 package io.splashdam.kraft.formation;
 
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.kraft.rpc.BlockingConnection;
 import io.splashdam.kraft.storage.Rebuild;
 import io.splashdam.server.login.ClientSecurity;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.lifecycle;
 
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.Endpoint;
 import io.splashdam.broker.config.ListenerConfig;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.kraft.concurrent.Waiting;
 import io.splashdam.kraft.formation.JoinRefusedException;
 import io.splashdam.kraft.formation.NodeIdentity;

@@ -1,10 +1,10 @@
 package io.splashdam.kraft.metadata;
 
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.ConfigChange;
-import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.DynamicBrokerConfig;
 import io.splashdam.broker.config.TopicConfig;
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.splashdam.kraft.metadata;
 
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.ConfigDescription;
-import io.splashdam.broker.config.ConfigSource;
 import io.splashdam.broker.config.SettingCatalog;
 import io.splashdam.broker.config.TopicConfig;
+import io.splashdam.broker.config.setting.ConfigDescription;
+import io.splashdam.broker.config.setting.ConfigSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.splashdam.kraft.metadata;
 
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.ConfigException;
 import io.splashdam.broker.config.DynamicBrokerConfig;
+import io.splashdam.broker.config.setting.ConfigException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.splashdam.kraft.raft;
 
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.kraft.formation.QuorumDirectory;

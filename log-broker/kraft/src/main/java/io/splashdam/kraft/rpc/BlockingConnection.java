@@ -1,6 +1,6 @@
 package io.splashdam.kraft.rpc;
 
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.server.login.ClientLogin;
 import io.splashdam.server.login.ClientSecurity;

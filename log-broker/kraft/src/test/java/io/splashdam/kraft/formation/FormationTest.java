@@ -2,7 +2,7 @@ package io.splashdam.kraft.formation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.config.Endpoint;
+import io.splashdam.broker.config.setting.Endpoint;
 import io.splashdam.kraft.formation.Formation.Join;
 import io.splashdam.kraft.formation.Formation.Refuse;
 import io.splashdam.kraft.formation.Formation.Step;

@@ -1,8 +1,8 @@
 package io.splashdam.server.forward;
 
-import io.splashdam.broker.config.ConfigChange;
-import io.splashdam.broker.config.ConfigChange.Op;
-import io.splashdam.broker.config.ConfigException;
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigChange.Op;
+import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.controller.ConfigUpdate;
 import io.splashdam.broker.controller.Controller.Outcome;
 import java.util.Arrays;

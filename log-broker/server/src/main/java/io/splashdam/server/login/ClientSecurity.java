@@ -1,6 +1,6 @@
 package io.splashdam.server.login;
 
-import io.splashdam.broker.config.NodeLogin;
+import io.splashdam.broker.config.security.NodeLogin;
 import io.splashdam.server.tls.ReloadingTls;
 import io.splashdam.server.tls.TlsContexts;
 import org.jspecify.annotations.Nullable;

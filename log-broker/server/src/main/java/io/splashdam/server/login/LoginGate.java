@@ -1,7 +1,7 @@
 package io.splashdam.server.login;
 
 import io.netty.handler.ssl.SslContext;
-import io.splashdam.broker.config.ListenerSecurity;
+import io.splashdam.broker.config.security.ListenerSecurity;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.FrameHandler;

@@ -3,7 +3,7 @@ package io.splashdam.server.login;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.config.SaslConfig;
+import io.splashdam.broker.config.security.SaslConfig;
 import io.splashdam.server.net.Connection;
 import io.splashdam.server.net.Frame;
 import io.splashdam.server.net.Payload;

@@ -1,7 +1,7 @@
 package io.splashdam.server.sasl;
 
-import io.splashdam.broker.config.ConfigException;
-import io.splashdam.broker.config.OAuthConfig;
+import io.splashdam.broker.config.security.OAuthConfig;
+import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.server.sasl.ServerExchange.Accepted;
 import io.splashdam.server.sasl.ServerExchange.Rejected;
 import io.splashdam.server.sasl.ServerExchange.Step;

@@ -1,6 +1,6 @@
 package io.splashdam.server.sasl;
 
-import io.splashdam.broker.config.Secret;
+import io.splashdam.broker.config.setting.Secret;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package io.splashdam.server.sasl;
 
 import io.splashdam.broker.cluster.security.ScramCredential;
 import io.splashdam.broker.cluster.security.ScramMechanism;
-import io.splashdam.broker.config.SaslConfig;
+import io.splashdam.broker.config.security.SaslConfig;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package io.splashdam.server.sasl;
 
-import io.splashdam.broker.config.ConfigException;
-import io.splashdam.broker.config.OAuthConfig;
+import io.splashdam.broker.config.security.OAuthConfig;
+import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.supervision.RepeatLog;

@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.security.Passwords;
 import io.splashdam.broker.cluster.security.ScramCredential;
 import io.splashdam.broker.cluster.security.ScramMechanism;
 import io.splashdam.broker.cluster.security.SecurityImage;
-import io.splashdam.broker.config.Secret;
+import io.splashdam.broker.config.setting.Secret;
 import java.net.InetAddress;
 import java.security.MessageDigest;
 import java.security.SecureRandom;

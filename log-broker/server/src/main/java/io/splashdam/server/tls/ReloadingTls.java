@@ -1,8 +1,8 @@
 package io.splashdam.server.tls;
 
-import io.splashdam.broker.config.ConfigException;
-import io.splashdam.broker.config.KeyStoreConfig;
-import io.splashdam.broker.config.TlsConfig;
+import io.splashdam.broker.config.security.KeyStoreConfig;
+import io.splashdam.broker.config.security.TlsConfig;
+import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.observe.EventLine;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.splashdam.server.tls;
 
-import io.splashdam.broker.config.ConfigException;
-import io.splashdam.broker.config.KeyStoreConfig;
+import io.splashdam.broker.config.security.KeyStoreConfig;
+import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.failure.FailureText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -123,7 +123,7 @@ final class Runner {
         if (e instanceof IllegalArgumentException || e instanceof ConfigException) {
             return CommandFailure.usage(message, "");
         }
-        if (e instanceof io.splashdam.broker.config.ConfigException) {
+        if (e instanceof io.splashdam.broker.config.setting.ConfigException) {
             return CommandFailure.usage("the embedded broker: " + message, "");
         }
         if (e instanceof StartFailure || e instanceof TopologyException || e instanceof LocalException) {

@@ -2,7 +2,7 @@ package io.splashdam.pipeline.internal.command;
 
 import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.broker.config.SecurityDirectory;
+import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;

@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.internal.graph;
 
-import io.splashdam.broker.config.ConfigProviders;
-import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.broker.config.setting.ConfigProviders;
+import io.splashdam.broker.config.setting.NumericSetting;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.splashdam.pipeline.internal.graph;
 
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.ConfigException;
-import io.splashdam.broker.config.ConfigProviders;
 import io.splashdam.broker.config.ConsoleConfig;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.ConfigProviders;
 import io.splashdam.broker.storage.Schemes;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;

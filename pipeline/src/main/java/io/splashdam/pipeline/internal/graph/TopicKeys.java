@@ -1,10 +1,10 @@
 package io.splashdam.pipeline.internal.graph;
 
 import io.splashdam.broker.config.BrokerConfig;
-import io.splashdam.broker.config.ConfigDescription;
-import io.splashdam.broker.config.ConfigException;
-import io.splashdam.broker.config.NumericSetting;
 import io.splashdam.broker.config.TopicConfig;
+import io.splashdam.broker.config.setting.ConfigDescription;
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.NumericSetting;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.internal.plugin;
 
-import io.splashdam.broker.config.NearestKey;
+import io.splashdam.broker.config.setting.NearestKey;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import java.io.PrintWriter;
 import java.io.StringWriter;

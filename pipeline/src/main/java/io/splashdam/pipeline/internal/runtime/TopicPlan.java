@@ -1,6 +1,6 @@
 package io.splashdam.pipeline.internal.runtime;
 
-import io.splashdam.broker.config.NearestKey;
+import io.splashdam.broker.config.setting.NearestKey;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.graph.Part;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.kafka;
 
-import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.broker.config.setting.NumericSetting;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.metrics;
 
-import io.splashdam.broker.config.NearestKey;
+import io.splashdam.broker.config.setting.NearestKey;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;

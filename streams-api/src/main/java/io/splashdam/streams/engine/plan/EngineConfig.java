@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.broker.config.setting.NumericSetting;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.cache.CacheSize;
 import io.splashdam.streams.StreamsConfig;

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.settings;
 
-import io.splashdam.broker.config.NumericSetting;
+import io.splashdam.broker.config.setting.NumericSetting;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.errors.LogAndContinueExceptionHandler;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;

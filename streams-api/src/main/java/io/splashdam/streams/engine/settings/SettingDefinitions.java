@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.settings;
 
-import io.splashdam.broker.config.NearestKey;
+import io.splashdam.broker.config.setting.NearestKey;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.settings.SettingTable.Definition;
 import io.splashdam.streams.engine.topology.Profile;

@@ -1,10 +1,10 @@
 package io.splashdam.server.api.config;
 
-import io.splashdam.broker.config.ConfigChange;
-import io.splashdam.broker.config.ConfigDescription;
-import io.splashdam.broker.config.ConfigDescription.Synonym;
-import io.splashdam.broker.config.ConfigSource;
-import io.splashdam.broker.config.ConfigType;
+import io.splashdam.broker.config.setting.ConfigChange;
+import io.splashdam.broker.config.setting.ConfigDescription;
+import io.splashdam.broker.config.setting.ConfigDescription.Synonym;
+import io.splashdam.broker.config.setting.ConfigSource;
+import io.splashdam.broker.config.setting.ConfigType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -5,7 +5,7 @@ import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import io.splashdam.broker.controller.Controller.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;

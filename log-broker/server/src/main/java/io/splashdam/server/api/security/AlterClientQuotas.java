@@ -5,7 +5,7 @@ import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.QuotaChange;
 import io.splashdam.broker.cluster.security.QuotaEntity;
-import io.splashdam.broker.config.IpLiteral;
+import io.splashdam.broker.config.setting.IpLiteral;
 import io.splashdam.broker.controller.Controller.Outcome;
 import io.splashdam.broker.controller.LimitedSecurityChanges;
 import io.splashdam.broker.observe.EventLine;

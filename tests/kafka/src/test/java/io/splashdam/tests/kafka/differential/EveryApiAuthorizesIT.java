@@ -6,7 +6,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.cluster.ErrorCode;
-import io.splashdam.broker.config.AuthorizerConfig;
+import io.splashdam.broker.config.security.AuthorizerConfig;
 import io.splashdam.server.wire.SupportedApis;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 import java.math.BigDecimal;
 import java.util.Locale;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * 64mb}, {@code 1.5gb}, {@code 30s}, {@code 7d}. Sizes are powers of 1024. The result must be a whole number in the
  * unit of the setting: {@code 36h} is not valid for days.
  */
-enum Unit {
+public enum Unit {
     NONE("a whole number", "", Map.of(), BigDecimal.ONE),
     BYTES("a whole number of bytes", "67108864 or 64mb", Scales.SIZES, BigDecimal.ONE),
     MS("a whole number of ms", "30000 or 30s", Scales.TIMES, Scales.MS),
@@ -45,7 +45,7 @@ enum Unit {
 
     /** Returns the value in this unit, or null if the text is invalid. */
     @Nullable
-    Long parse(String text) {
+    public Long parse(String text) {
         int end = text.length();
         while (end > 0 && Character.isLetter(text.charAt(end - 1))) {
             end--;
@@ -70,7 +70,7 @@ enum Unit {
     }
 
     /** Returns the number of milliseconds per unit. */
-    long ms() {
+    public long ms() {
         return own.longValueExact();
     }
 

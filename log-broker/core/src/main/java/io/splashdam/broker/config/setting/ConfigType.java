@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 /** Defines the type of a setting, with its id in DescribeConfigs (API key 32, since version 3). */
 public enum ConfigType {

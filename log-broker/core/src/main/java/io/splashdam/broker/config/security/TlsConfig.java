@@ -1,5 +1,6 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.Setting;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ public record TlsConfig(
         REQUIRED
     }
 
-    static TlsConfig of(ListenerScope scope, SecurityProtocol protocol, boolean isOpened) {
+    public static TlsConfig of(ListenerScope scope, SecurityProtocol protocol, boolean isOpened) {
         var config = new TlsConfig(
                 KeyStoreConfig.ofKeys(scope),
                 KeyStoreConfig.ofTrusted(scope),

@@ -1,5 +1,8 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,9 +30,9 @@ public record AuthorizerConfig(boolean isEnabled, Set<String> superUsers, boolea
             "The principals that may do everything regardless of ACLs, such as User:admin;User:broker. In a cluster they must include the controllers.");
     private static final Setting ALLOW_EVERYONE = Setting.bool(
             "allow.everyone.if.no.acl.found", false, "Whether everyone may use a resource that no ACL applies to.");
-    static final List<Setting> SETTINGS = List.of(CLASS_NAME, SUPER_USERS, ALLOW_EVERYONE);
+    public static final List<Setting> SETTINGS = List.of(CLASS_NAME, SUPER_USERS, ALLOW_EVERYONE);
 
-    static AuthorizerConfig of(Settings settings) {
+    public static AuthorizerConfig of(Settings settings) {
         String name = settings.required(CLASS_NAME);
         if (!name.isEmpty() && !name.equals(STANDARD)) {
             throw new ConfigException(CLASS_NAME.name(), name, "plug-ins are not supported; use " + STANDARD);
@@ -52,7 +55,7 @@ public record AuthorizerConfig(boolean isEnabled, Set<String> superUsers, boolea
     }
 
     /** Controllers need a quorum to read the ACLs, so they can only form it as super users. */
-    void checkForController() {
+    public void checkForController() {
         if (isEnabled && superUsers.isEmpty()) {
             throw new ConfigException(
                     SUPER_USERS.name(),
@@ -61,7 +64,7 @@ public record AuthorizerConfig(boolean isEnabled, Set<String> superUsers, boolea
         }
     }
 
-    List<String> warnings(boolean hasAuthentication) {
+    public List<String> warnings(boolean hasAuthentication) {
         if (!isEnabled && hasAuthentication) {
             return List.of(
                     "there is no authorizer, so every user may do everything; set authorizer.class.name=" + STANDARD);

@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param choices the valid values of a string or of the elements of a list; empty if all values are valid
  * @param documentation a description in whole sentences, which docs/reference/configuration.md and DescribeConfigs contain
  */
-record Setting(
+public record Setting(
         String name,
         ConfigType type,
         Unit unit,
@@ -28,49 +28,50 @@ record Setting(
         List<String> choices,
         String documentation) {
 
-    Setting {
+    public Setting {
         choices = List.copyOf(choices);
         if (defaultText != null) {
             defaultText = canonicalOf(name, type, unit, min, max, choices, defaultText);
         }
     }
 
-    static Setting bool(String name, boolean defaultValue, String documentation) {
+    public static Setting bool(String name, boolean defaultValue, String documentation) {
         return new Setting(
                 name, ConfigType.BOOLEAN, Unit.NONE, String.valueOf(defaultValue), 0, 0, List.of(), documentation);
     }
 
-    static Setting int32(String name, Unit unit, String defaultText, double min, double max, String documentation) {
+    public static Setting int32(
+            String name, Unit unit, String defaultText, double min, double max, String documentation) {
         return new Setting(name, ConfigType.INT, unit, defaultText, min, max, List.of(), documentation);
     }
 
-    static Setting int64(
+    public static Setting int64(
             String name, Unit unit, @Nullable String defaultText, double min, double max, String documentation) {
         return new Setting(name, ConfigType.LONG, unit, defaultText, min, max, List.of(), documentation);
     }
 
-    static Setting choice(String name, String defaultText, List<String> choices, String documentation) {
+    public static Setting choice(String name, String defaultText, List<String> choices, String documentation) {
         return new Setting(name, ConfigType.STRING, Unit.NONE, defaultText, 0, 0, choices, documentation);
     }
 
-    static Setting list(String name, @Nullable String defaultText, List<String> choices, String documentation) {
+    public static Setting list(String name, @Nullable String defaultText, List<String> choices, String documentation) {
         return new Setting(name, ConfigType.LIST, Unit.NONE, defaultText, 0, 0, choices, documentation);
     }
 
     /** Returns the same setting with another name. Used for the broker settings that contain the defaults of topics. */
-    Setting named(String otherName) {
+    public Setting named(String otherName) {
         return new Setting(otherName, type, unit, defaultText, min, max, choices, documentation);
     }
 
-    Setting withDefault(@Nullable String text) {
+    public Setting withDefault(@Nullable String text) {
         return new Setting(name, type, unit, text, min, max, choices, documentation);
     }
 
-    Setting in(Unit otherUnit, ConfigType otherType) {
+    public Setting in(Unit otherUnit, ConfigType otherType) {
         return new Setting(name, otherType, otherUnit, null, min, max, choices, documentation);
     }
 
-    boolean isSensitive() {
+    public boolean isSensitive() {
         return type == ConfigType.PASSWORD;
     }
 
@@ -79,7 +80,7 @@ record Setting(
      *
      * @throws ConfigException if the value is invalid
      */
-    String canonical(String text) {
+    public String canonical(String text) {
         return canonicalOf(name, type, unit, min, max, choices, text);
     }
 
@@ -88,7 +89,7 @@ record Setting(
      *
      * @throws ConfigException if the setting is not a list, or an appended element is invalid
      */
-    String changedList(String current, ConfigChange.Op op, @Nullable String value) {
+    public String changedList(String current, ConfigChange.Op op, @Nullable String value) {
         if (type != ConfigType.LIST || value == null) {
             throw new ConfigException(
                     name, String.valueOf(value), "only lists can be appended to or subtracted from; set it instead");
@@ -104,7 +105,7 @@ record Setting(
     }
 
     /** Returns a short description of the valid values. */
-    String allowed() {
+    public String allowed() {
         switch (type) {
             case BOOLEAN:
                 return "true or false";

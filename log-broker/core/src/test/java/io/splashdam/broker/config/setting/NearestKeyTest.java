@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 import java.util.Collection;
 import java.util.TreeSet;
@@ -15,7 +15,7 @@ public final class NearestKey {
      * Returns the most similar known key, or null if none is similar enough. If several are equally similar, returns
      * the first in alphabetical order.
      */
-    static @Nullable String find(String key, Collection<String> known) {
+    public static @Nullable String find(String key, Collection<String> known) {
         return find(key, known, Math.max(2, key.length() / 3) + 1);
     }
 

@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 import java.util.Locale;
 
@@ -41,7 +41,7 @@ public record Endpoint(String name, String host, int port) {
     }
 
     /** Returns whether a host is written as an address of the loopback interface. Does not look up names. */
-    static boolean isLoopback(String host) {
+    public static boolean isLoopback(String host) {
         return host.matches("localhost|127(\\.\\d+){3}|::1|\\[::1]");
     }
 

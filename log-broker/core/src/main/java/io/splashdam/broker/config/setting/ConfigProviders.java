@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
@@ -62,7 +62,7 @@ public final class ConfigProviders {
     }
 
     /** Returns the settings without placeholders, and without the declarations of providers. Omits those that fail. */
-    static Map<String, String> resolveAll(
+    public static Map<String, String> resolveAll(
             Map<String, String> given, Map<String, String> environment, ConfigProblems problems) {
         var providers = new ConfigProviders(environment);
         for (String name : elements(given.getOrDefault(KEY, ""))) {
@@ -81,7 +81,7 @@ public final class ConfigProviders {
         return Settings.elements(list.strip().replaceAll("\\s*,\\s*", ","));
     }
 
-    static boolean isDeclaration(String key) {
+    public static boolean isDeclaration(String key) {
         return key.equals(KEY) || key.startsWith(KEY + ".");
     }
 

@@ -1,5 +1,8 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.ConfigType;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Unit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  * Defines the settings of TLS and SASL. Most can be set for one listener with the prefix {@code listener.name.NAME.}, and
  * those of SASL also for one mechanism with {@code listener.name.NAME.MECHANISM.}.
  */
-final class AuthenticationSettings {
-    static final String LISTENER_PREFIX = "listener.name.";
+public final class AuthenticationSettings {
+    public static final String LISTENER_PREFIX = "listener.name.";
 
     private static final double NO_LIMIT = Double.MAX_VALUE;
     private static final List<Setting> ALL = new ArrayList<>();
     private static final Map<String, Setting> PER_LISTENER = new HashMap<>();
     private static final Set<String> STORES = new HashSet<>();
 
-    static final Setting REQUIRED = perNode(
+    public static final Setting REQUIRED = perNode(
             Setting.bool(
                     "security.required",
                     false,
@@ -51,7 +54,7 @@ final class AuthenticationSettings {
             store(secret("ssl.truststore.password", "The password of a JKS or PKCS12 trust store."));
     static final Setting TRUSTSTORE_CERTIFICATES =
             store(secret("ssl.truststore.certificates", "The trusted certificates as PEM text, instead of a file."));
-    static final Setting CLIENT_AUTH = perListener(
+    public static final Setting CLIENT_AUTH = perListener(
             Setting.choice(
                     "ssl.client.auth",
                     "none",
@@ -72,7 +75,7 @@ final class AuthenticationSettings {
                     "",
                     List.of(),
                     "The accepted cipher suites. The default is AES-GCM and ChaCha20 with forward secrecy. If it is set, the JDK encrypts instead of BoringSSL."));
-    static final Setting ENDPOINT_IDENTIFICATION = perListener(text(
+    public static final Setting ENDPOINT_IDENTIFICATION = perListener(text(
             "ssl.endpoint.identification.algorithm",
             "https",
             "If it is empty, this node does not compare the certificates of other nodes with their host names."));
@@ -82,28 +85,28 @@ final class AuthenticationSettings {
             "ssl.allow.san.changes",
             false,
             "Whether a running node accepts a new certificate that lacks a host name of the old one."));
-    static final Setting RELOAD_INTERVAL_MS = perNode(Setting.int32(
+    public static final Setting RELOAD_INTERVAL_MS = perNode(Setting.int32(
             "ssl.reload.interval.ms",
             Unit.MS,
             "10000",
             10,
             NO_LIMIT,
             "The interval at which key stores and trust stores are checked for changes."));
-    static final Setting MECHANISMS = perListener(Setting.list(
+    public static final Setting MECHANISMS = perListener(Setting.list(
             "sasl.enabled.mechanisms",
             "SCRAM-SHA-256,SCRAM-SHA-512",
             List.of(),
             "The mechanisms for logins: SCRAM-SHA-256, SCRAM-SHA-512, PLAIN or OAUTHBEARER (Kafka: GSSAPI)."));
-    static final Setting JAAS = perListener(
+    public static final Setting JAAS = perListener(
             secret(
                     "sasl.jaas.config",
                     "A JAAS entry. This node logs in to others with its options username and password. Options of the form user_NAME define fixed users for PLAIN. Unlike in Kafka, it also applies without a prefix."));
-    static final Setting INTER_BROKER_MECHANISM = perNode(
+    public static final Setting INTER_BROKER_MECHANISM = perNode(
             text(
                     "sasl.mechanism.inter.broker.protocol",
                     "PLAIN",
                     "The mechanism with which this node logs in to brokers: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512 (Kafka: GSSAPI)."));
-    static final Setting CONTROLLER_MECHANISM = perNode(
+    public static final Setting CONTROLLER_MECHANISM = perNode(
             text(
                     "sasl.mechanism.controller.protocol",
                     "PLAIN",
@@ -181,18 +184,18 @@ final class AuthenticationSettings {
 
     private AuthenticationSettings() {}
 
-    static List<Setting> all() {
+    public static List<Setting> all() {
         return ALL;
     }
 
     /** Returns the definition of a key with the prefix of a listener, or null if it is no such setting. */
-    static @Nullable Setting prefixed(String key) {
+    public static @Nullable Setting prefixed(String key) {
         Setting setting = key.startsWith(LISTENER_PREFIX) ? PER_LISTENER.get(withoutPrefix(key)) : null;
         return setting == null ? null : setting.named(key).withDefault(null);
     }
 
     /** Removes the listener from a key, and the mechanism if the setting can differ between mechanisms. */
-    static String withoutPrefix(String key) {
+    public static String withoutPrefix(String key) {
         return key.startsWith(LISTENER_PREFIX)
                 ? key.replaceFirst(
                         "^listener\\.name\\.[a-z0-9_-]+\\.((plain|scram-sha-256|scram-sha-512|oauthbearer)\\."
@@ -202,13 +205,13 @@ final class AuthenticationSettings {
     }
 
     /** Returns the listener in the prefix of a key, in upper case. */
-    static String listenerOf(String key) {
+    public static String listenerOf(String key) {
         return key.substring(LISTENER_PREFIX.length(), key.indexOf('.', LISTENER_PREFIX.length()))
                 .toUpperCase(Locale.ROOT);
     }
 
     /** Returns whether the key describes the key store or trust store of one listener, which can change at runtime. */
-    static boolean isDynamic(String key) {
+    public static boolean isDynamic(String key) {
         return key.startsWith(LISTENER_PREFIX) && STORES.contains(withoutPrefix(key));
     }
 

@@ -1,5 +1,6 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.ConfigException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +20,7 @@ public record ListenerSecurity(
         int loginTimeoutMs,
         int maxPendingLogins,
         int maxLoginBytes) {
-    static ListenerSecurity of(ListenerScope scope, SecurityProtocol protocol, String host) {
+    public static ListenerSecurity of(ListenerScope scope, SecurityProtocol protocol, String host) {
         return new ListenerSecurity(
                 scope.listener(),
                 protocol.hasTls() ? TlsConfig.of(scope, protocol, true) : null,

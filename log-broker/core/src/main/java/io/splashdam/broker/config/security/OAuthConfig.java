@@ -1,5 +1,7 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.Endpoint;
+import io.splashdam.broker.config.setting.Setting;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;

@@ -1,5 +1,8 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Secret;
+import io.splashdam.broker.config.setting.Setting;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -1,5 +1,6 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.Secret;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ public enum SecurityProtocol {
     }
 
     /** Returns the protocol with this name, or null if there is none. */
-    static @Nullable SecurityProtocol named(String name) {
+    public static @Nullable SecurityProtocol named(String name) {
         for (SecurityProtocol protocol : values()) {
             if (protocol.name().equals(name)) {
                 return protocol;

@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;

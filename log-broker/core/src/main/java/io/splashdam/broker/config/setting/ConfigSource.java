@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 /** Identifies the level at which a setting was set, with its id in DescribeConfigs (API key 32). */
 public enum ConfigSource {

@@ -1,5 +1,9 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Secret;
+import io.splashdam.broker.config.setting.Setting;
+import io.splashdam.broker.config.setting.Settings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -9,13 +13,13 @@ import java.util.Objects;
  *
  * @param mechanism the SASL mechanism, or empty for settings that do not depend on it
  */
-record ListenerScope(Settings settings, String listener, String mechanism) {
+public record ListenerScope(Settings settings, String listener, String mechanism) {
     ListenerScope with(String otherMechanism) {
         return new ListenerScope(settings, listener, otherMechanism);
     }
 
     /** Returns the setting with the whole prefix of this scope. */
-    Setting prefixed(Setting setting) {
+    public Setting prefixed(Setting setting) {
         String scope = mechanism.isEmpty() ? listener : listener + "." + mechanism;
         return setting.named(
                 AuthenticationSettings.LISTENER_PREFIX + scope.toLowerCase(Locale.ROOT) + "." + setting.name());
@@ -30,11 +34,11 @@ record ListenerScope(Settings settings, String listener, String mechanism) {
     }
 
     /** Returns the value, which is empty if it is not set. */
-    String text(Setting setting) {
+    public String text(Setting setting) {
         return Objects.requireNonNullElse(settings.text(effective(setting)), "");
     }
 
-    List<String> list(Setting setting) {
+    public List<String> list(Setting setting) {
         return Settings.elements(text(setting));
     }
 
@@ -50,7 +54,7 @@ record ListenerScope(Settings settings, String listener, String mechanism) {
         return settings.bool(effective(setting));
     }
 
-    ConfigException invalid(Setting setting, String remedy) {
+    public ConfigException invalid(Setting setting, String remedy) {
         return new ConfigException(
                 effective(setting).name(), setting.isSensitive() ? Secret.HIDDEN : text(setting), remedy);
     }

@@ -1,10 +1,10 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 import java.util.Locale;
 
 /** Holds a password or a private key, so that it cannot be printed by accident. */
 public record Secret(String value) {
-    static final String HIDDEN = "[hidden]";
+    public static final String HIDDEN = "[hidden]";
 
     /** Returns the value of any setting as it may be printed: {@code [hidden]} if the key suggests a secret. */
     public static String shown(String key, String value) {

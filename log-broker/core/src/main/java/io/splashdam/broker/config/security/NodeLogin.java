@@ -1,10 +1,13 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.ConfigException;
+import io.splashdam.broker.config.setting.Secret;
+import io.splashdam.broker.config.setting.Setting;
 import java.util.Map;
 
 /** Holds the credentials with which this node logs in to a SASL listener of other nodes. */
 public record NodeLogin(String mechanism, String user, Secret password) {
-    static NodeLogin of(ListenerScope listener, Setting mechanismSetting) {
+    public static NodeLogin of(ListenerScope listener, Setting mechanismSetting) {
         String mechanism = listener.text(mechanismSetting);
         if (!SaslConfig.SUPPORTED.contains(mechanism) || mechanism.equals(SaslConfig.OAUTHBEARER)) {
             throw listener.invalid(

@@ -1,5 +1,6 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.security;
 
+import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
 import java.io.Reader;

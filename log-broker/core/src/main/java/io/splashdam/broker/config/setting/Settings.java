@@ -1,4 +1,4 @@
-package io.splashdam.broker.config;
+package io.splashdam.broker.config.setting;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * runtime and at the start of the broker. The first level that contains a value takes precedence. If there is none, the
  * default of the setting applies. Immutable.
  */
-final class Settings {
+public final class Settings {
     /** The values that are set at one level, in canonical form. */
     record Layer(ConfigSource source, Map<String, String> given) {
         Layer {
@@ -21,7 +21,7 @@ final class Settings {
     }
 
     /** A value that is set at some level, with the name under which it is set. */
-    record Given(Setting setting, String value, ConfigSource source) {}
+    public record Given(Setting setting, String value, ConfigSource source) {}
 
     private final List<Layer> layers;
 
@@ -30,7 +30,7 @@ final class Settings {
      *
      * @param given the explicitly set values, in canonical form
      */
-    Settings(Map<String, String> given) {
+    public Settings(Map<String, String> given) {
         this(List.of(new Layer(ConfigSource.STATIC_BROKER, given)));
     }
 
@@ -44,7 +44,7 @@ final class Settings {
      * @param toAll the dynamic settings of all brokers
      * @param toThis the dynamic settings of this broker, which take precedence over those of all brokers
      */
-    Settings withDynamicSettings(Map<String, String> toAll, Map<String, String> toThis) {
+    public Settings withDynamicSettings(Map<String, String> toAll, Map<String, String> toThis) {
         return new Settings(List.of(
                 new Layer(ConfigSource.DYNAMIC_BROKER, toThis),
                 new Layer(ConfigSource.DYNAMIC_DEFAULT_BROKER, toAll),
@@ -52,7 +52,7 @@ final class Settings {
     }
 
     /** Returns the names that are set at any level, in alphabetical order. */
-    Set<String> givenKeys() {
+    public Set<String> givenKeys() {
         Set<String> keys = new TreeSet<>();
         for (Layer layer : layers) {
             keys.addAll(layer.given().keySet());
@@ -60,11 +60,11 @@ final class Settings {
         return keys;
     }
 
-    boolean isGiven(Setting setting) {
+    public boolean isGiven(Setting setting) {
         return source(setting) != ConfigSource.DEFAULT;
     }
 
-    ConfigSource source(Setting setting) {
+    public ConfigSource source(Setting setting) {
         Given first = first(List.of(setting));
         return first == null ? ConfigSource.DEFAULT : first.source();
     }
@@ -74,13 +74,13 @@ final class Settings {
      * first, then the order of the names.
      */
     @Nullable
-    Given first(List<Setting> names) {
+    public Given first(List<Setting> names) {
         List<Given> all = all(names);
         return all.isEmpty() ? null : all.get(0);
     }
 
     /** Returns all values that are set under these names, in order of precedence. */
-    List<Given> all(List<Setting> names) {
+    public List<Given> all(List<Setting> names) {
         List<Given> all = new ArrayList<>();
         for (Layer layer : layers) {
             for (Setting name : names) {
@@ -95,7 +95,7 @@ final class Settings {
 
     /** Returns the value, or null if it is not set and there is no default. */
     @Nullable
-    String text(Setting setting) {
+    public String text(Setting setting) {
         for (Layer layer : layers) {
             String text = layer.given().get(setting.name());
             if (text != null) {
@@ -105,7 +105,7 @@ final class Settings {
         return setting.defaultText();
     }
 
-    String required(Setting setting) {
+    public String required(Setting setting) {
         String text = text(setting);
         if (text == null) {
             throw new IllegalStateException("Expected a default of " + setting.name() + ", but it has none");
@@ -113,27 +113,27 @@ final class Settings {
         return text;
     }
 
-    int int32(Setting setting) {
+    public int int32(Setting setting) {
         return Integer.parseInt(required(setting));
     }
 
-    long int64(Setting setting) {
+    public long int64(Setting setting) {
         return Long.parseLong(required(setting));
     }
 
-    double real(Setting setting) {
+    public double real(Setting setting) {
         return Double.parseDouble(required(setting));
     }
 
-    boolean bool(Setting setting) {
+    public boolean bool(Setting setting) {
         return Boolean.parseBoolean(required(setting));
     }
 
-    List<String> list(Setting setting) {
+    public List<String> list(Setting setting) {
         return elements(required(setting));
     }
 
-    static List<String> elements(String canonicalList) {
+    public static List<String> elements(String canonicalList) {
         List<String> elements = new ArrayList<>();
         for (String element : canonicalList.split(",", -1)) {
             if (!element.isEmpty()) {
