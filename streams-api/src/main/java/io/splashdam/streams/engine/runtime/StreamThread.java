@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.state.store.RawStore;
-import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.engine.commit.CommitCycle;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;
@@ -10,7 +9,6 @@ import io.splashdam.streams.engine.input.WorkLimit;
 import io.splashdam.streams.engine.input.WorkerPool;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.metrics.AppMetrics;
-import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.operator.FailedRecord;
@@ -64,7 +62,7 @@ public final class StreamThread {
     private final ThreadRequests requests;
     private final WaitingResultsCounter waitingResults;
     private final ThreadLatches latches;
-    private final DropCounts drops;
+    private final DropLog dropLog;
     private final Thread thread;
 
     private final BackgroundRequests background;
@@ -108,7 +106,7 @@ public final class StreamThread {
         this.requests = new ThreadRequests(clock);
         this.waitingResults = new WaitingResultsCounter(clock);
         this.latches = new ThreadLatches(requests, waitingResults, this::wakeup);
-        this.drops = appMetrics.drops();
+        this.dropLog = new DropLog(name, appMetrics.drops(), clock);
         this.thread = new Thread(() -> InputMemory.runWithShare(this::run), name);
         this.background = new BackgroundRequests(name);
     }
@@ -134,7 +132,7 @@ public final class StreamThread {
             background.close();
             failure = closeResources(failure);
             requests.rejectEndInput();
-            logDrops(true);
+            dropLog.write(true);
             metrics.close();
             listener.ended(failure);
         } finally {
@@ -262,16 +260,6 @@ public final class StreamThread {
         source = tasks.source();
     }
 
-    private void logDrops(boolean isLast) {
-        for (DroppedRecords dropped : drops.takeUnreported(clock.millis(), isLast)) {
-            if (dropped.cause() == DroppedRecords.Cause.SAVED_LATE) {
-                log.info("{}: {}", thread.getName(), dropped);
-            } else {
-                log.warn("{}: {}", thread.getName(), dropped);
-            }
-        }
-    }
-
     private void loop() {
         CommitSchedule schedule = new CommitSchedule(commitIntervals, clock.millis());
         requests.onNewEngine();
@@ -280,7 +268,7 @@ public final class StreamThread {
         while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
             countTasks();
-            logDrops(false);
+            dropLog.write(false);
             waitingResults.countIfDue(engine);
             requests.run(tasks, isRunningAllTasks, this::isPaused);
             engine.forwardAsyncResults();
