@@ -1,7 +1,9 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.log.LogAccessFailure;
-import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.runtime.ThreadListener;
+import io.splashdam.streams.errors.MissingSourceTopicException;
+import io.splashdam.streams.errors.StreamsException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -21,7 +23,7 @@ final class BackgroundStart {
     private static final long RETRY_DELAY_NS = 500_000_000;
 
     private final Runnable prepare;
-    private final StreamThread.Listener listener;
+    private final ThreadListener listener;
     private final Consumer<@Nullable Throwable> onDone;
     private final Thread thread;
     private final CountDownLatch answered = new CountDownLatch(1);
@@ -35,8 +37,7 @@ final class BackgroundStart {
      * @param prepare is repeated until it succeeds, or the listener decides against another attempt
      * @param onDone called once by the thread, with the failure, or with null after a success or a cancellation
      */
-    BackgroundStart(
-            String name, Runnable prepare, StreamThread.Listener listener, Consumer<@Nullable Throwable> onDone) {
+    BackgroundStart(String name, Runnable prepare, ThreadListener listener, Consumer<@Nullable Throwable> onDone) {
         this.prepare = prepare;
         this.listener = listener;
         this.onDone = onDone;
@@ -97,9 +98,22 @@ final class BackgroundStart {
         Thread.interrupted();
     }
 
+    /** Applications for Kafka Streams query global stores as soon as {@code start()} has returned. */
+    void awaitGlobalStores(AppThreads opened) {
+        try {
+            Throwable first = awaitFirstAnswer();
+            if (first == null) {
+                opened.awaitGlobalStores();
+            } else if (!(KafkaExceptions.of(first) instanceof MissingSourceTopicException)) {
+                throw new StreamsException("The global stores cannot be restored: " + first.getMessage(), first);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /** Waits until the first attempt that has reached the cluster is over. Returns its failure, or null. */
-    @Nullable
-    Throwable awaitFirstAnswer() throws InterruptedException {
+    private @Nullable Throwable awaitFirstAnswer() throws InterruptedException {
         answered.await();
         return firstFailure;
     }
