@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * }
  * }</pre>
  *
- * A batch job calls {@link #run()}. A service calls {@link #serve}, and {@link #awaitTermination} if its thread has
+ * For a bounded run, a program calls {@link #run()}. A service calls {@link #serve}, and {@link #awaitTermination} if its thread has
  * nothing else to do. A pipeline starts only once.
  *
  * <p>Several processes can run the same pipeline on a cluster. They share the tasks of the applications. Each connector,
@@ -266,7 +266,7 @@ public final class Pipeline implements AutoCloseable {
 
     /**
      * Copies the state and the offsets of all applications to a new or empty directory, as {@code splashdam savepoint} does.
-     * {@link #rollback(Path)} returns to them. Call it before the start or after {@link #close}. Producers may go on.
+     * {@link #rollback(Path)} goes back to them. Call it before the start or after {@link #close}. Producers may go on.
      *
      * @param directory can be in a bucket, as in {@code Path.of("s3://bucket/before-v2")}
      * @throws PipelineException if an application is running, or the directory cannot be used

@@ -184,7 +184,7 @@ public final class PipelineBuilder {
     }
 
     /**
-     * Lets each run to the end {@linkplain Pipeline#recalculate() recalculate} the results that an edit has made outdated, and once
+     * Lets each bounded run {@linkplain Pipeline#recalculate() recalculate} the results that an edit has made outdated, and once
      * more if records were late. Without this call, a changed function applies only to new records. A service never recalculates
      * by itself, because that can take days; start it with {@code serve --recalculate}.
      *

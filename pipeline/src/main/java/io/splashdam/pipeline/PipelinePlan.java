@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param applications the stages and tasks of each application
  * @param states what happens to each store, and to each repartition topic that exists
  * @param recalculation what has changed, and what a recalculation would do
- * @param isRecalculatedAtStart true if the next run to the end recalculates by itself
+ * @param isRecalculatedAtStart true if the next bounded run recalculates by itself
  * @param storage the input that the pipeline keeps
  * @param skips the records that users have allowed to be skipped
  * @param refusal what a start would throw, or null if it would succeed

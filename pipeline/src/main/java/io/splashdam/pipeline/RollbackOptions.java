@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Holds the options of a return to a savepoint, such as {@code new RollbackOptions().keepTopic("audit").dryRun()}.
+ * Holds the options of a rollback to a savepoint, such as {@code new RollbackOptions().keepTopic("audit").dryRun()}.
  * No argument may be null. Not thread-safe.
  */
 public final class RollbackOptions {

@@ -552,7 +552,7 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /**
-     * Ends a batch job: waits like {@link #awaitCaughtUp}, then closes all windows and forwards everything that waits
+     * Ends a bounded run: waits like {@link #awaitCaughtUp}, then closes all windows and forwards everything that waits
      * for time to advance. This includes suppressed changes and the unmatched records of left and outer joins.
      * If several instances share the tasks, each of them has to call it, and they wait for each other.
      * An instance that stands by waits for the active one.

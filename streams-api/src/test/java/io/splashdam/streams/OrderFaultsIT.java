@@ -53,10 +53,10 @@ class OrderFaultsIT {
     @Test
     void progressOfWritersDoesNotApplyToAnotherOffset() throws Exception {
         rig.lines.writeByKey("in", "k", "a", 10);
-        runToTheEnd(throughMid(SAME_TIME));
+        runBounded(throughMid(SAME_TIME));
         commit(MID, new Committed(0, committed(MID).metadata()));
 
-        runToTheEnd(throughMid(SAME_TIME));
+        runBounded(throughMid(SAME_TIME));
 
         assertThat(seen).containsExactly("a", "a");
     }
@@ -67,7 +67,7 @@ class OrderFaultsIT {
         rig.lines.writeByKey("mid", "k", "old", 1_000);
         rig.lines.writeByKey("in", "k", "new", 2_000);
 
-        runToTheEnd(throughMid(null));
+        runBounded(throughMid(null));
 
         assertThat(seen).containsExactly("far ahead", "old", "new");
     }
@@ -90,10 +90,10 @@ class OrderFaultsIT {
         Consumer<StreamsBuilder> topology =
                 throughMid((record, previous) -> record.value().equals("first") ? 1_000 : previous);
         rig.lines.write("in", 1, "first");
-        runToTheEnd(topology);
+        runBounded(topology);
         rig.lines.write("in", 1, "second");
 
-        runToTheEnd(topology);
+        runBounded(topology);
 
         assertThat(seen).containsExactly("first", "second");
     }
@@ -105,13 +105,13 @@ class OrderFaultsIT {
             observe(builder.stream("mid"));
         };
         rig.lines.writeByKey("in", "k", "a", 10);
-        runToTheEnd(topology, "exchange", "packed");
-        runToTheEnd(topology, "exchange", "local");
+        runBounded(topology, "exchange", "packed");
+        runBounded(topology, "exchange", "local");
         // The same happens when the offset expires, because no task commits it any longer.
         commit(new TopicPartition("app-keys-repartition", 0), new Committed(0, ""));
         rig.lines.writeByKey("mid", "k", "b", 20);
 
-        runToTheEnd(topology, "exchange", "local");
+        runBounded(topology, "exchange", "local");
 
         assertThat(seen).containsExactly("a", "b");
     }
@@ -167,7 +167,7 @@ class OrderFaultsIT {
         rig.client.growTopic("in", 2);
         rig.lines.writeByKey("in", "k", "a", Long.MAX_VALUE);
 
-        runToTheEnd(
+        runBounded(
                 builder -> builder.<String, String>stream("in")
                         .merge(builder.stream("mid"))
                         .peek((key, value) -> seen.add(value))
@@ -218,7 +218,7 @@ class OrderFaultsIT {
                 .count();
     }
 
-    private void runToTheEnd(Consumer<StreamsBuilder> topology, Object... settings) throws InterruptedException {
+    private void runBounded(Consumer<StreamsBuilder> topology, Object... settings) throws InterruptedException {
         try (KafkaStreams app = rig.start(Mode.EMBEDDED, topology, settings)) {
             Rig.catchUp(app);
         }

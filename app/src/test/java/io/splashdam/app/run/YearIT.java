@@ -62,7 +62,7 @@ class YearIT {
                 TimeLapse.pass(project.resolve("data"), MONTH.multipliedBy(month));
                 tutorial.repeatReports(MONTH.multipliedBy(month), month % 2 == 0 ? any -> true : "ak"::equals);
             }
-            String output = runToTheEnd(tutorial, isEmbedded);
+            String output = runBounded(tutorial, isEmbedded);
             tutorial.expectSums(Duration.ofHours(24));
             assertThat(output).doesNotContain("after restoring");
             uses.add(new Use(bytes("data/logs", "(?!reports-|periods-).*\\.log"), bytes("state", ".*")));
@@ -76,7 +76,7 @@ class YearIT {
         return uses;
     }
 
-    private String runToTheEnd(Tutorial tutorial, boolean isEmbedded) throws Exception {
+    private String runBounded(Tutorial tutorial, boolean isEmbedded) throws Exception {
         if (isEmbedded) {
             return tutorial.awaitExit(
                     tutorial.startAny(RUN + "--embedded data --set broker.log.roll.ms=" + ROLL_MS), 0);

@@ -122,7 +122,7 @@ class BucketPipelineIT {
     }
 
     @Test
-    void aReturnToASavepointInTheBucketCorrectsTheObjects() throws Exception {
+    void aRollbackInTheBucketCorrectsTheObjects() throws Exception {
         order("a", 1);
         succeed("server", 1, "run");
         succeed("server", 1, "savepoint " + bucket + "/before-v2");

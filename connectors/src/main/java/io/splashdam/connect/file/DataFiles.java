@@ -74,7 +74,7 @@ public final class DataFiles implements RereadableSourceConnector {
     }
 
     /**
-     * Reads files that are the whole truth. After a file of events has been edited or deleted, a run to the end calculates the
+     * Reads files that are the whole truth. After a file of events has been edited or deleted, a bounded run calculates the
      * results from the present files, and a service pauses the source. If the pipeline reads the topic only as a table, the source
      * passes on the new, changed and deleted rows.
      *

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A POST request has one value, an array of values, or one value on each line. It gets the status 200 when all its records
  * are durable, and writes all of them or none.
  *
- * <p>Each process of the pipeline accepts requests. In a run to the end, the source ends at once. Immutable.
+ * <p>Each process of the pipeline accepts requests. In a bounded run, the source ends at once. Immutable.
  */
 public abstract sealed class HttpSource implements SourceConnector {
     /** Specifies how a sender signs its requests. All schemes use HMAC-SHA256. */

@@ -34,8 +34,8 @@ import java.util.Optional;
  * <pre>{@code
  * Database shop = Database.at("jdbc:postgresql://db/shop", "shop", password);
  * JdbcSink.into(shop, "prices")
- * JdbcSink.into(shop, "prices", List.of("item", "price")).replacing("item")
- * JdbcSink.into(shop, "prices").replacing("item").creatingTable()
+ * JdbcSink.into(shop, "prices", List.of("item", "price")).upserting("item")
+ * JdbcSink.into(shop, "prices").upserting("item").creatingTable()
  * }</pre>
  *
  * If a field is absent, an existing row keeps the value of its column, and a new row gets the default. A null is
@@ -43,10 +43,10 @@ import java.util.Optional;
  *
  * @param columns the columns to write, each from the field with its name; other fields are ignored. If there are none,
  *     all columns of the table are used, and a record with a field that has no column is rejected
- * @param keyColumns a record replaces the row with the same values in these columns. A record without a value deletes
+ * @param keyColumns a record upserts the row with the same values in these columns. A record without a value deletes
  *     the row that its key names: a JSON object with these fields, or the value of the only column. If there are none, each
  *     record becomes a new row. If there are no {@code columns} either, a record with the fields of the table's primary
- *     key replaces its row
+ *     key upserts its row
  * @param usesRecordKey {@code pk.mode=record_key}: the key of every record names its row, and not only that of a deletion
  * @param offsetTable is created if it does not exist
  * @param createsTable {@code auto.create}: the first records create a missing table, with {@code keyColumns} as its key
@@ -87,22 +87,23 @@ public record JdbcSink(
     }
 
     /**
-     * Returns a copy of this sink that replaces the row with the same key. The records of a row must be in one partition.
+     * Returns a copy of this sink that upserts: a record updates the row with the same key, or else inserts a row.
+     * The records of a row must be in one partition.
      * If the records have another key, call {@code selectKey(…).repartition()} first.
      *
      * @param keys the columns of a primary key or unique constraint
      */
-    public JdbcSink replacing(String... keys) {
+    public JdbcSink upserting(String... keys) {
         return new JdbcSink(
                 database, table, columns, List.of(keys), false, offsetTable, createsTable, addsColumns, ownsTable);
     }
 
     /**
-     * Returns a copy of this sink that replaces the row that the key of a record names, as for the updates of a table.
+     * Returns a copy of this sink that upserts the row that the key of a record names, as for the updates of a table.
      *
      * @param keys one column for a key that is a text, or a column for each field of a key that is a JSON object
      */
-    public JdbcSink replacingByRecordKey(String... keys) {
+    public JdbcSink upsertingByRecordKey(String... keys) {
         return new JdbcSink(
                 database, table, columns, List.of(keys), true, offsetTable, createsTable, addsColumns, ownsTable);
     }

@@ -154,7 +154,7 @@ class FailedLinesIT {
                         builder -> builder.stream("sparse", Consumed.of(Sparse.class))
                                 .to("copies"));
         try (LogCapture log = new LogCapture()) {
-            runToEnd(pipeline);
+            runBounded(pipeline);
 
             assertThat(log.text().lines())
                     .filteredOn(line -> line.contains("no column"))
@@ -207,9 +207,9 @@ class FailedLinesIT {
                                 .withSettleMs(0))
                 .set("deserialization.exception.handler", "continue")
                 .set("errors.dead.letter.queue.topic.name", "letters");
-        runToEnd(pipeline);
+        runBounded(pipeline);
         Files.writeString(temp.resolve("orders.csv"), "\n" + BAD, StandardOpenOption.APPEND);
-        runToEnd(pipeline);
+        runBounded(pipeline);
 
         assertThat(read("letters"))
                 .map(letter -> header(letter, "place") + ": " + header(letter, "message"))
@@ -248,10 +248,10 @@ class FailedLinesIT {
     }
 
     private static void assertFails(PipelineBuilder definition, String... parts) {
-        assertThatThrownBy(() -> runToEnd(definition)).hasMessageContainingAll(parts);
+        assertThatThrownBy(() -> runBounded(definition)).hasMessageContainingAll(parts);
     }
 
-    private static void runToEnd(PipelineBuilder definition) throws InterruptedException {
+    private static void runBounded(PipelineBuilder definition) throws InterruptedException {
         try (Pipeline pipeline = definition.build(Embedded.on(splashdam))) {
             pipeline.run(new RunOptions().closeWindows());
         }

@@ -108,7 +108,7 @@ abstract class JdbcContract {
                 "CREATE TABLE defaulted (id VARCHAR(9) DEFAULT 'a' PRIMARY KEY)");
         Map<JdbcSink, Boolean> cases = Map.of(
                 inserting(), false,
-                inserting().replacing("item"), true,
+                inserting().upserting("item"), true,
                 JdbcSink.into(database(), "prices"), true,
                 JdbcSink.into(database(), "defaulted"), false);
         for (var each : cases.entrySet()) {
@@ -118,7 +118,7 @@ abstract class JdbcContract {
 
     @Test
     void rowsOfAKeyAreReplacedAndDeleted() throws Exception {
-        try (Sink sink = open(inserting().replacing("item"))) {
+        try (Sink sink = open(inserting().upserting("item"))) {
             sink.write(
                     List.of(
                             record(0, "a", "{\"item\":\"a\",\"price\":1}"),
@@ -424,7 +424,7 @@ abstract class JdbcContract {
 
         assertThat(Delivery.deliver(
                         JdbcSink.into(database(), "mirror")
-                                .replacing("shop", "item")
+                                .upserting("shop", "item")
                                 .creatingTable(),
                         records))
                 .isEmpty();
@@ -470,7 +470,7 @@ abstract class JdbcContract {
         Tables.execute(connection, "INSERT INTO prices (item, amount) VALUES ('1', 2), ('2', 1)");
 
         var rejected = Delivery.deliver(
-                inserting().replacing("item"), Delivery.keyed("{\"amount\":2}", null, "{\"name\":1}", null));
+                inserting().upserting("item"), Delivery.keyed("{\"amount\":2}", null, "{\"name\":1}", null));
 
         assertThat(rejected).containsOnlyKeys(0L);
         assertThat(items()).containsExactly("2 null 1");
@@ -511,7 +511,7 @@ abstract class JdbcContract {
     @Test
     void theFirstRecordsCreateTheTableAndLaterOnesAddColumns() throws Exception {
         Tables.execute(connection, "DROP TABLE IF EXISTS made");
-        JdbcSink sink = JdbcSink.into(database(), "Made").replacing("orderId").creatingTable();
+        JdbcSink sink = JdbcSink.into(database(), "Made").upserting("orderId").creatingTable();
         assertThat(Delivery.deliver(sink, Delivery.keyed("1", null, "2", "[]", "3", "{\"junk\":1}")))
                 .containsOnlyKeys(1L, 2L);
         assertThat(Delivery.deliver(
@@ -540,7 +540,7 @@ abstract class JdbcContract {
         Tables.execute(connection, "DROP TABLE IF EXISTS made");
 
         Delivery.deliver(
-                JdbcSink.into(database(), "made").replacing("id").creatingTable(),
+                JdbcSink.into(database(), "made").upserting("id").creatingTable(),
                 "{\"id\":1,\"at\":\"2027-01-02T10:00:00Z\"}",
                 "{\"id\":2,\"at\":\"2027-01-02T10:00:00.250Z\"}",
                 "{\"id\":3,\"at\":\"2027-01-02T10:00:00.250001Z\"}");
@@ -632,7 +632,7 @@ abstract class JdbcContract {
                         + " VARCHAR(9))",
                 "INSERT INTO people VALUES (1, 'ann', 30, 'rome')");
         JdbcSink sink = JdbcSink.into(database(), "people", List.of("id", "name", "age", "town"))
-                .replacing("id");
+                .upserting("id");
         assertThat(Delivery.deliver(
                         sink,
                         // The other columns keep their values, even the one that is NOT NULL.
@@ -728,7 +728,7 @@ abstract class JdbcContract {
                 }
             }
             JdbcSink sink = JdbcSink.into(database(), "changed", List.of("id", "a", "b"))
-                    .replacing("id");
+                    .upserting("id");
             try (Sink open = open(sink)) {
                 assertThat(Delivery.deliver(open, records)).isEmpty();
             }

@@ -108,7 +108,7 @@ abstract class MysqlContract {
     @Test
     void aSinkCreatesItsTable() throws Exception {
         JdbcSink sink =
-                JdbcSink.into(database, "made").replacingByRecordKey("item").creatingTable();
+                JdbcSink.into(database, "made").upsertingByRecordKey("item").creatingTable();
 
         var rejected = Delivery.deliver(
                 sink,
@@ -242,7 +242,7 @@ abstract class MysqlContract {
     @Test
     void aCreatedTableKeepsKeysThatDifferInASpaceAtTheirEnd() throws Exception {
         deliver(
-                JdbcSink.into(database, "made").replacing("name").creatingTable(),
+                JdbcSink.into(database, "made").upserting("name").creatingTable(),
                 "{'name':'Smith'}",
                 "{'name':'Smith '}",
                 "{'name':'smith'}");
@@ -262,7 +262,7 @@ abstract class MysqlContract {
     void aKeyWithoutAUniqueIndexIsRefused() throws Exception {
         sql("CREATE TABLE prices (item VARCHAR(9), shop INT, KEY (item), UNIQUE (item, shop))");
 
-        assertThatThrownBy(() -> deliver(JdbcSink.into(database, "prices").replacing("item"), "{'item':'a'}"))
+        assertThatThrownBy(() -> deliver(JdbcSink.into(database, "prices").upserting("item"), "{'item':'a'}"))
                 .hasMessageContaining("CREATE UNIQUE INDEX");
     }
 
@@ -373,7 +373,7 @@ abstract class MysqlContract {
     @Test
     void aCreatedTableSortsByTime() throws Exception {
         deliver(
-                JdbcSink.into(database, "made").replacing("id").creatingTable(),
+                JdbcSink.into(database, "made").upserting("id").creatingTable(),
                 "{'id':1,'at':'2027-01-02T10:00:00Z'}",
                 "{'id':2,'at':'2027-01-02T10:00:00.250Z'}");
 
@@ -383,7 +383,7 @@ abstract class MysqlContract {
     @Test
     void aRecalculationReplacesRowsAndTypes() throws Exception {
         ReplacedTable table = ReplacedTable.of(
-                JdbcSink.into(database, "totals").replacing("id").creatingTable());
+                JdbcSink.into(database, "totals").upserting("id").creatingTable());
         table.write("{'id':1,'n':'a'}", "{'id':2,'n':'b'}");
 
         table.onNewTopic().replace("{'id':2,'n':'c'}");
@@ -453,7 +453,7 @@ abstract class MysqlContract {
     @ValueSource(strings = {"VARCHAR(9)", "CHAR(9) CHARACTER SET latin1"})
     void keysThatTheCollationMergesAreRejectedUntilItIsChanged(String type) throws Exception {
         sql("CREATE TABLE totals (day DATE, city " + type + ", n INT, PRIMARY KEY (day, city))");
-        JdbcSink sink = JdbcSink.into(database, "totals").replacing("day", "city");
+        JdbcSink sink = JdbcSink.into(database, "totals").upserting("day", "city");
         String[] values = {
             "{'day':'2027-01-01','city':'Köln','n':1}",
             "{'day':'2027-01-02','city':'KÖLN','n':2}",

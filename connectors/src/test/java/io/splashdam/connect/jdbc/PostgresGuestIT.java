@@ -154,7 +154,7 @@ class PostgresGuestIT {
                 Delivery.copy(
                         JdbcTableSource.of(from, "items"),
                         read,
-                        JdbcSink.into(to, "items").replacing("sku"));
+                        JdbcSink.into(to, "items").upserting("sku"));
                 assertThat(Tables.rows(replica, "TABLE items ORDER BY sku"))
                         .isEqualTo(Tables.rows(original, "TABLE items ORDER BY sku"));
             }

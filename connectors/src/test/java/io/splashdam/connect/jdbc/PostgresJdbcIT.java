@@ -70,7 +70,7 @@ class PostgresJdbcIT extends JdbcContract {
             assertThat(Delivery.deliver(
                             definition.contains("TABLE")
                                     ? sink
-                                    : sink.replacing("a").creatingTable(),
+                                    : sink.upserting("a").creatingTable(),
                             row,
                             row))
                     .isEmpty();

@@ -102,7 +102,7 @@ class RandomRowsIT {
         runner.sink(
                 "letters",
                 List.of("refused"),
-                JdbcSink.into(postgres.database(), "refused", COLUMNS).replacing("id"),
+                JdbcSink.into(postgres.database(), "refused", COLUMNS).upserting("id"),
                 strict);
         return runner;
     }

@@ -204,7 +204,7 @@ class RejectedRowsIT {
         for (int i = 0; i < values.length; i++) {
             values[i] = "{\"id\":" + i % 7 + ",\"name\":\"n" + i + "\"}";
         }
-        assertThat(Delivery.deliver(sink(database).replacing("id"), values)).isEmpty();
+        assertThat(Delivery.deliver(sink(database).upserting("id"), values)).isEmpty();
         assertThat(Tables.rows(connection, "SELECT id, name FROM items ORDER BY id"))
                 .containsExactly("0 n49", "1 n43", "2 n44", "3 n45", "4 n46", "5 n47", "6 n48");
     }

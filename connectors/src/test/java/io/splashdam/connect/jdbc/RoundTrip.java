@@ -75,7 +75,7 @@ final class RoundTrip {
             Delivery.copy(
                     JdbcTableSource.of(database, "types_in"),
                     read,
-                    JdbcSink.into(database, "types_out").replacing("id"));
+                    JdbcSink.into(database, "types_out").upserting("id"));
             compare(connection, isDifferent);
         }
     }

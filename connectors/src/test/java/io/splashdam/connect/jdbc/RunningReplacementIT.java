@@ -102,7 +102,7 @@ class RunningReplacementIT {
                     default -> "jdbc:h2:" + temp.resolve("out");
                 });
         Map<String, JdbcSink> sinks = Map.of(
-                "created", JdbcSink.into(database, "created").replacing("id").creatingTable(),
+                "created", JdbcSink.into(database, "created").upserting("id").creatingTable(),
                 "declared", JdbcSink.into(database, "declared").owningTable());
         try (Connection reader = DriverManager.getConnection(database.url())) {
             if (product.equals("postgresql")) {

@@ -110,7 +110,7 @@ class SchemaSinksIT {
         write("d", record(SchemaType.JSON, "{}", "{\"order_id\":2,\"price\":12345678901234567890.1234}"));
         write("e", "{\"order_id\":3}".getBytes(UTF_8));
 
-        copy(JdbcSink.into(database, "with_schemas").replacing("order_id"), ConnectSettings.defaults());
+        copy(JdbcSink.into(database, "with_schemas").upserting("order_id"), ConnectSettings.defaults());
 
         String paid = "paid = TIMESTAMP WITH TIME ZONE '2026-02-28 01:02:03.456789+00'";
         String data = product.equals("h2") ? "data = X'00ff'" : "data = '\\x00ff'";
@@ -135,7 +135,7 @@ class SchemaSinksIT {
                 {"order_id":1,"price":12345678901234567890.1234,"paid":"2026-02-28T01:02:03.456789Z","due":"1969-12-31",
                  "sent":60000000,"data":"AP8="}"""));
 
-        copy(JdbcSink.into(database, "created").replacing("order_id").creatingTable(), ConnectSettings.defaults());
+        copy(JdbcSink.into(database, "created").upserting("order_id").creatingTable(), ConnectSettings.defaults());
 
         try (Connection connection = database.client().connect()) {
             assertThat(DatabaseTable.find(database.client(), connection, "created")
@@ -190,7 +190,7 @@ class SchemaSinksIT {
 
         copy(
                 JdbcSink.into(database, "with_schemas")
-                        .replacingByRecordKey("order_id")
+                        .upsertingByRecordKey("order_id")
                         .creatingTable(),
                 ConnectSettings.defaults());
 
@@ -224,7 +224,7 @@ class SchemaSinksIT {
         List.of(unknown, refused, cut, valid).forEach(value -> write("a", value));
         write(record(SchemaType.JSON, "{}", "{\"order_id\":1,\"shop\":2}"), null);
 
-        copy(JdbcSink.into(database, "with_schemas").replacing("order_id"), TOLERANT);
+        copy(JdbcSink.into(database, "with_schemas").upserting("order_id"), TOLERANT);
 
         assertThat(ids("TRUE")).containsExactly(1L);
         List<byte[]> dead = new ArrayList<>();

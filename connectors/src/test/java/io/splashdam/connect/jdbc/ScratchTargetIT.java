@@ -75,7 +75,7 @@ class ScratchTargetIT {
 
     @Test
     void aCopyThatRemainsAffectsNeitherTheRealSinkNorTheNextLoad() throws Exception {
-        JdbcSink real = JdbcSink.into(database, "totals").replacing("id").creatingTable();
+        JdbcSink real = JdbcSink.into(database, "totals").upserting("id").creatingTable();
         ReplacedTable.of(real).write("{'id':1,'n':11}");
         ReplacedTable.of(createScratch(real)).write("{'id':2,'n':22}", "{'id':3,'n':33}");
 

@@ -24,8 +24,8 @@ class SinkFingerprintTest {
 
         assertThat(Stream.of(
                                 sink,
-                                sink.replacing("item"),
-                                sink.replacingByRecordKey("item"),
+                                sink.upserting("item"),
+                                sink.upsertingByRecordKey("item"),
                                 JdbcSink.into(SHOP, "other"),
                                 JdbcSink.into(SHOP, "prices", List.of("item")),
                                 JdbcSink.into(Database.at("jdbc:postgresql://one:5432/other"), "prices"),

@@ -65,7 +65,7 @@ class TableReplacementIT {
     }
 
     private JdbcSink sink() {
-        return JdbcSink.into(database, "totals").replacing("id");
+        return JdbcSink.into(database, "totals").upserting("id");
     }
 
     private ReplacedTable creating() {
@@ -258,7 +258,7 @@ class TableReplacementIT {
     void anotherKeyOrTypeOrARemovedColumnCreatesTheTableAgain() throws Exception {
         creating().typed("id:int", "n:int").write(OLD);
         ReplacedTable retyped = creating().typed("id:int", "n:text");
-        ReplacedTable rekeyed = ReplacedTable.of(sink().replacing("n").creatingTable());
+        ReplacedTable rekeyed = ReplacedTable.of(sink().upserting("n").creatingTable());
         sql(VIEW, "CREATE INDEX by_n ON totals (n)");
         if (isMysql()) {
             // Only the staging table shows a new type.
@@ -310,7 +310,7 @@ class TableReplacementIT {
         ReplacedTable declared = ReplacedTable.of(sink().creatingTable().owningTable());
         expect(ReplacedTable.of(sink().owningTable()).typed("id:int", "tip:int"), Kind.IMPOSSIBLE, "no column for tip");
         if (!product.equals("h2")) {
-            expect(ReplacedTable.of(sink().replacing("n").owningTable()), Kind.IMPOSSIBLE, "no primary key");
+            expect(ReplacedTable.of(sink().upserting("n").owningTable()), Kind.IMPOSSIBLE, "no primary key");
         }
 
         declared.typed("id:int").replace("{'id':5}");
@@ -394,7 +394,7 @@ class TableReplacementIT {
             type = "citext";
         }
         sql("CREATE TABLE totals (id " + type + " PRIMARY KEY, n INT)");
-        JdbcSink sink = sink().replacingByRecordKey("id").owningTable();
+        JdbcSink sink = sink().upsertingByRecordKey("id").owningTable();
 
         var rejected = Delivery.deliver(
                 sink,

@@ -99,7 +99,7 @@ final class Connectors {
             runner.sink(
                     "upserts",
                     List.of("lines"),
-                    JdbcSink.into(database, "sink_latest", List.of("k", "n")).replacing("k"),
+                    JdbcSink.into(database, "sink_latest", List.of("k", "n")).upserting("k"),
                     SETTINGS);
         }
         return runner;

@@ -77,7 +77,7 @@ final class Checks {
     String withUnversionedTable() throws Exception {
         Scenario scenario = prepare(new RandomScenarios(seed).unversionedJoin());
         try (var log = openLog()) {
-            List<DroppedRecords> reports = runToEnd(scenario, log);
+            List<DroppedRecords> reports = runBounded(scenario, log);
             var difference =
                     Difference.between(Sql.results(scenario), scenario.output().read(log));
 
@@ -102,7 +102,7 @@ final class Checks {
         Scenario scenario = prepare(full.withOrders(List.of()));
         try (var log = openLog()) {
             List<DroppedRecords> reports = new ArrayList<>(serve(scenario, rows, log));
-            reports.addAll(runToEnd(scenario, log));
+            reports.addAll(runBounded(scenario, log));
             long dropped = count(reports.stream()
                     .filter(report -> report.cause() != DroppedRecords.Cause.LATE_FOR_RESULT)
                     .toList());
@@ -169,7 +169,7 @@ final class Checks {
     }
 
     /** Runs a pipeline that may fail at its end because of late records, and returns its reports. */
-    private List<DroppedRecords> runToEnd(Scenario scenario, Splashdam log) throws InterruptedException {
+    private List<DroppedRecords> runBounded(Scenario scenario, Splashdam log) throws InterruptedException {
         try (Pipeline pipeline = scenario.pipeline(directory).build(Embedded.on(log))) {
             try {
                 pipeline.run(new RunOptions().closeWindows());

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Checks what sinks that append do after a return to a savepoint, after a restore, and in a replacement. */
+/** Checks what sinks that append do after a rollback, after a restore, and in a replacement. */
 class CorrectedFilesIT extends SavedStateFixture {
     private static final TopicPartition OUT = new TopicPartition("out", 0);
 
@@ -167,7 +167,7 @@ class CorrectedFilesIT extends SavedStateFixture {
     }
 
     @Test
-    void aReturnCanBeUndoneWithALaterSavepoint() throws Exception {
+    void aRollbackCanBeUndoneWithALaterSavepoint() throws Exception {
         run(version(""), 5);
         save("first");
         run(version(""), 5);

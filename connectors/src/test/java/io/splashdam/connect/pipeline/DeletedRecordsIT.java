@@ -27,11 +27,11 @@ class DeletedRecordsIT extends SavedStateFixture {
     @Test
     void aSinkThatReplacesItsTargetNoticesDeletedResults() throws Exception {
         write("1", 1);
-        runToEnd(withSink());
+        runBounded(withSink());
         recalculate(withSink());
         FAILS.set(true);
         write("fails", 2);
-        assertThatThrownBy(() -> runToEnd(withSink())).hasMessageContaining("on purpose");
+        assertThatThrownBy(() -> runBounded(withSink())).hasMessageContaining("on purpose");
         FAILS.set(false);
         // This stands for a result that the interrupted run has committed.
         try (var writer = TopicWriter.of(broker, "out", TEXT, TEXT)) {
@@ -42,14 +42,14 @@ class DeletedRecordsIT extends SavedStateFixture {
         expectLoss(withSink());
 
         recalculate(withSink());
-        runToEnd(withSink());
+        runBounded(withSink());
     }
 
     @Test
     void anApplicationNoticesRecordsThatWereDeletedBeforeItsFirstCommit() throws Exception {
         FAILS.set(true);
         write("fails", 1);
-        assertThatThrownBy(() -> runToEnd(copying())).hasMessageContaining("on purpose");
+        assertThatThrownBy(() -> runBounded(copying())).hasMessageContaining("on purpose");
         FAILS.set(false);
         deleteAll("in");
 
@@ -73,7 +73,7 @@ class DeletedRecordsIT extends SavedStateFixture {
                         .to("out"))
                 .source("rows", rows);
 
-        Throwable failure = catchThrowable(() -> runToEnd(joining));
+        Throwable failure = catchThrowable(() -> runBounded(joining));
 
         // The application may have fetched the events before their deletion.
         if (values("out").size() < KEYS) {
@@ -87,18 +87,18 @@ class DeletedRecordsIT extends SavedStateFixture {
         deleteAll("in");
         write("2", 2);
 
-        runToEnd(withSink());
+        runBounded(withSink());
         deleteAll("in");
-        runToEnd(withSink());
+        runBounded(withSink());
 
         assertThat(values("out")).hasSize(KEYS);
     }
 
     @Test
     void theLossOfASinkIsRecordedBeforeItsServiceEnds() throws Exception {
-        runToEnd(withSink());
+        runBounded(withSink());
         write("1", 1);
-        runToEnd(copying());
+        runBounded(copying());
         deleteAll("out");
 
         try (Pipeline service = withSink().build(Embedded.on(broker))) {
@@ -135,13 +135,13 @@ class DeletedRecordsIT extends SavedStateFixture {
     /** The next run fails too. */
     private void expectLoss(PipelineBuilder definition) {
         for (int run = 0; run < 2; run++) {
-            assertThatThrownBy(() -> runToEnd(definition))
+            assertThatThrownBy(() -> runBounded(definition))
                     .isInstanceOf(PipelineException.class)
                     .hasMessageContaining(LOSS);
         }
     }
 
-    private void runToEnd(PipelineBuilder definition) throws InterruptedException {
+    private void runBounded(PipelineBuilder definition) throws InterruptedException {
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
             pipeline.run();
         }

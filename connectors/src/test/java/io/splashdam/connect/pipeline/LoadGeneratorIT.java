@@ -268,7 +268,7 @@ class LoadGeneratorIT {
                 .sink(
                         "sales",
                         JdbcSink.into(Database.at(url()), "sales")
-                                .replacing("id")
+                                .upserting("id")
                                 .creatingTable(),
                         Sale.class);
     }

@@ -73,7 +73,7 @@ class LoadOnDatabaseIT {
                                 .to("sales"))
                 .sink(
                         "sales",
-                        JdbcSink.into(Database.at(url), "sales").replacing("id").creatingTable(),
+                        JdbcSink.into(Database.at(url), "sales").upserting("id").creatingTable(),
                         Order.class);
     }
 

@@ -98,9 +98,9 @@ class MovedShopIT {
 
     @Test
     @Tag("soak")
-    void returnsToSavepointsWorkBeforeAndAfterTwoMoves() throws Exception {
+    void rollbacksWorkBeforeAndAfterTwoMoves() throws Exception {
         runNights(2);
-        returnFromANight("first");
+        rollBackANight("first");
 
         moving.execute("move --execute --to " + address, 0);
         moving.use(address);
@@ -109,13 +109,13 @@ class MovedShopIT {
             String secondAddress = second.listen(0);
             moving.execute("move --execute --to " + secondAddress, 0);
             moving.use(secondAddress);
-            returnFromANight("second");
+            rollBackANight("second");
             expectSameAfter("run");
             expectSameAfter("recalculate --all");
         }
     }
 
-    private void returnFromANight(String savepoint) throws Exception {
+    private void rollBackANight(String savepoint) throws Exception {
         for (MovingShop shop : List.of(moving, staying)) {
             Path saved = shop.data().resolveSibling(savepoint);
             shop.execute("savepoint " + saved, 0);

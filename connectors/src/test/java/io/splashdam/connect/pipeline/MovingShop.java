@@ -108,7 +108,7 @@ public final class MovingShop implements AutoCloseable {
                 .sink(
                         "hours",
                         JdbcSink.into(database, "hours")
-                                .replacing("item", "start")
+                                .upserting("item", "start")
                                 .creatingTable())
                 .sink("unpaid", HttpSink.single(receiver))
                 .set("console", "off");

@@ -216,7 +216,7 @@ class OldEventsIT {
                 .sink(
                         results,
                         JdbcSink.into(Database.at(url()), "results")
-                                .replacing("id")
+                                .upserting("id")
                                 .creatingTable(),
                         Order.class);
     }

@@ -309,7 +309,7 @@ class PausedPartsIT {
     }
 
     @Test
-    void aRunToTheEndFailsAtOnce() throws Exception {
+    void aBoundedRunFailsAtOnce() throws Exception {
         try (Pipeline pipeline = started(shop("a"))) {
             write("orders", "s1", "hello");
             assertThatThrownBy(() -> pipeline.run(new RunOptions().closeWindows()))

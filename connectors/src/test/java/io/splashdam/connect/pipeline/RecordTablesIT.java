@@ -99,7 +99,7 @@ class RecordTablesIT {
     }
 
     private JdbcSink table(Database database, String name) {
-        return JdbcSink.into(database, name).replacing("id").creatingTable();
+        return JdbcSink.into(database, name).upserting("id").creatingTable();
     }
 
     @Test

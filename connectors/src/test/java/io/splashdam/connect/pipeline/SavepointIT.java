@@ -194,14 +194,14 @@ class SavepointIT extends SavedStateFixture {
                         .mapValues(value -> "{\"total\":" + total + "}")
                         .to("out"))
                 .sink("out", table);
-        runToEnd(version.apply("1"));
+        runBounded(version.apply("1"));
         call(version.apply("1"), this::save);
-        assertThatThrownBy(() -> runToEnd(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
+        assertThatThrownBy(() -> runBounded(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
         assertThat(call(version.apply("1"), this::restore))
                 .doesNotContain("correct output")
                 .contains("sink out-sink keeps", "the records of out from the offsets [");
-        assertThat(runToEnd(version.apply("1"))).isEqualTo(2 * KEYS);
-        assertThatThrownBy(() -> runToEnd(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
+        assertThat(runBounded(version.apply("1"))).isEqualTo(2 * KEYS);
+        assertThatThrownBy(() -> runBounded(version.apply("NaN!"))).hasMessageContaining("out-0 offset");
     }
 
     /** Without the oldest records of the output, a new key cannot be told from one with an old row. */
@@ -218,18 +218,18 @@ class SavepointIT extends SavedStateFixture {
                         .mapValues((key, count) -> "{\"id\":\"" + key + "\",\"total\":" + count + "}")
                         .to("out"))
                 .set("statestore.cache.max.bytes", 0)
-                .sink("out", usesRecordKey ? table.replacingByRecordKey("id") : table.replacing("id"));
+                .sink("out", usesRecordKey ? table.upsertingByRecordKey("id") : table.upserting("id"));
         PipelineBuilder good = version.apply(key -> "k0");
-        runToEnd(good);
+        runBounded(good);
         if (hasExpired) {
             Embedded.on(broker).unwrap(LogClient.class).deleteBefore(Map.of(new TopicPartition("out", 0), 1L));
         }
         call(good, this::save);
-        runToEnd(version.apply(key -> key.equals("k1") ? "new" : "k0"));
+        runBounded(version.apply(key -> key.equals("k1") ? "new" : "k0"));
 
         assertThat(call(good, this::restore).contains("the rows new. Their earlier records may have expired"))
                 .isEqualTo(hasExpired);
-        runToEnd(version.apply(key -> null));
+        runBounded(version.apply(key -> null));
 
         try (var connection = DriverManager.getConnection(url);
                 var found = connection
@@ -262,7 +262,7 @@ class SavepointIT extends SavedStateFixture {
                         .selectKey((city, row) -> city + "/" + isBad)
                         .to("out"))
                 .topic("out", 4, Map.of("cleanup.policy", policy))
-                .sink("out", columns.isEmpty() ? table.replacing("day", "city").creatingTable() : table);
+                .sink("out", columns.isEmpty() ? table.upserting("day", "city").creatingTable() : table);
         try (var connection = DriverManager.getConnection(url);
                 var statement = connection.createStatement()) {
             if (!columns.isEmpty()) {
@@ -286,7 +286,7 @@ class SavepointIT extends SavedStateFixture {
     }
 
     /** Returns the number of records that the sink has written. */
-    private long runToEnd(PipelineBuilder definition) throws InterruptedException {
+    private long runBounded(PipelineBuilder definition) throws InterruptedException {
         write("a", 1);
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
             pipeline.run(new RunOptions().closeWindows());

@@ -111,9 +111,9 @@ class TypedKeysIT {
                     .to("places");
         });
         List.of("enums", "json", "days", "uuids", "longs", "flags", "words")
-                .forEach(topic -> pipeline.sink(topic, table(topic).replacingByRecordKey("id")));
-        pipeline.sink("places", table("places").replacingByRecordKey("status", "first_day"))
-                .sink("fields", "enums", table("fields").replacing("status"));
+                .forEach(topic -> pipeline.sink(topic, table(topic).upsertingByRecordKey("id")));
+        pipeline.sink("places", table("places").upsertingByRecordKey("status", "first_day"))
+                .sink("fields", "enums", table("fields").upserting("status"));
 
         run();
 
@@ -134,7 +134,7 @@ class TypedKeysIT {
                         "totals",
                         builder -> totals(changes(builder), change -> (long) change.number())
                                 .to("longs"))
-                .sink("longs", table("longs").replacingByRecordKey("id"));
+                .sink("longs", table("longs").upsertingByRecordKey("id"));
         assertThatThrownBy(this::run).hasMessageContaining("key.class");
 
         pipeline.set("sink.longs-sink.key.class", Long.class).set("state.dir", temp.resolve("again"));
@@ -154,8 +154,8 @@ class TypedKeysIT {
                         builder -> totals(changes(builder), Change::status).to("totals"))
                 .application("texts", builder -> join(builder, String.class, "texts"))
                 .application("enums", builder -> join(builder, Status.class, "enums"))
-                .sink("texts", table("texts").replacingByRecordKey("id"))
-                .sink("enums", table("enums").replacingByRecordKey("id"));
+                .sink("texts", table("texts").upsertingByRecordKey("id"))
+                .sink("enums", table("enums").upsertingByRecordKey("id"));
 
         run();
 

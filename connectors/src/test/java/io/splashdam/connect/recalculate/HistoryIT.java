@@ -305,7 +305,7 @@ class HistoryIT extends ShopFixture {
                         "theirs",
                         "orders",
                         JdbcSink.into(database(), "theirs", List.of("id", "cents"))
-                                .replacing("id"));
+                                .upserting("id"));
         exportDays(0, 1);
         input.add("export", "s1", 2, "too,many");
         run(copying);

@@ -101,7 +101,7 @@ class OwnTopicsIT {
                 .application("daily", OwnTopicsIT::daily)
                 .sink(
                         "revenue",
-                        JdbcSink.into(database, "revenue").replacing("city").creatingTable(),
+                        JdbcSink.into(database, "revenue").upserting("city").creatingTable(),
                         Row.class)
                 .recalculateOnChange()
                 .build(Embedded.on(broker))) {

@@ -175,7 +175,7 @@ class RecalculationIT extends ShopFixture {
     }
 
     @Test
-    void runToTheEndCountsLateRecordsAlsoAfterWindowsWereClosed() throws Exception {
+    void boundedRunCountsLateRecordsAlsoAfterWindowsWereClosed() throws Exception {
         try (Pipeline pipeline = build(program(SPLIT))) {
             pipeline.run(new RunOptions().closeWindows());
         }
@@ -341,7 +341,7 @@ class RecalculationIT extends ShopFixture {
     }
 
     @Test
-    void returnToASavepointForgetsTheWrongVersion() throws Exception {
+    void rollbackForgetsTheWrongVersion() throws Exception {
         run(program(SPLIT));
         Path saved = input.directory.resolve("saved");
         try (Pipeline pipeline = build(program(SPLIT))) {

@@ -174,7 +174,7 @@ class SecondLogIT {
         assertThat(rows("SELECT id || ',' || cents || ',' || COALESCE(note, '') FROM " + table))
                 .containsExactly("a,200,checked", "b,400,", "c,600,");
 
-        sink = JdbcSink.into(database, table).replacing("id", "cents").creatingTable();
+        sink = JdbcSink.into(database, table).upserting("id", "cents").creatingTable();
         assertThat(execute("server", 2)).as(printed).isEqualTo(5);
         assertThat(printed).contains("column note");
     }
@@ -203,7 +203,7 @@ class SecondLogIT {
         database = kind == Kind.SQLITE
                 ? Database.at("jdbc:sqlite:" + temp.resolve("shop.db"))
                 : Postgres.shared().database();
-        sink = JdbcSink.into(database, table).replacing("id").creatingTable();
+        sink = JdbcSink.into(database, table).upserting("id").creatingTable();
     }
 
     private void orders(String machine, String... lines) throws IOException {

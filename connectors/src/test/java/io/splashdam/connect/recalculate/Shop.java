@@ -91,7 +91,7 @@ record Shop(int factor, int largeCents, int windowHours, boolean isSplit, String
                 .sink(
                         "revenue",
                         JdbcSink.into(database, "revenue")
-                                .replacing("start", "city")
+                                .upserting("start", "city")
                                 .creatingTable(),
                         Row.class);
         addApplications(pipeline, factor, largeCents, windowHours);

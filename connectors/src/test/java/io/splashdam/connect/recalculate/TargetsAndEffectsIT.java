@@ -132,7 +132,7 @@ class TargetsAndEffectsIT {
         Function<List<String>, PipelineBuilder> copying = columns -> orders().sink(
                         "copies",
                         List.of("orders"),
-                        JdbcSink.into(database(), "copies", columns).replacing("id"),
+                        JdbcSink.into(database(), "copies", columns).upserting("id"),
                         settings)
                 .recalculateOnChange();
         run(copying.apply(List.of("id", "cents")));

@@ -113,7 +113,7 @@ class RecreatedTopicIT {
     }
 
     @Test
-    void aJdbcSinkFillsAnEmptiedTableAndReplacesRowsByKey() throws SQLException {
+    void aJdbcSinkFillsAnEmptiedTableAndUpserts() throws SQLException {
         String url = "jdbc:h2:mem:emptied";
         JdbcSink sink = JdbcSink.into(Database.at(url, "", ""), "items", List.of("item"));
         try (Connection connection = DriverManager.getConnection(url);
@@ -125,7 +125,7 @@ class RecreatedTopicIT {
             assertThat(run(embedded, sink).records()).isEqualTo(3);
 
             createAgain();
-            assertThat(run(embedded, sink.replacing("item")).records()).isEqualTo(3);
+            assertThat(run(embedded, sink.upserting("item")).records()).isEqualTo(3);
         }
     }
 

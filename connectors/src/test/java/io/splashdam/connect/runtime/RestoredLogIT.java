@@ -84,7 +84,7 @@ class RestoredLogIT {
         isOverTcp = overTcp;
         sql("CREATE TABLE items (item CHAR PRIMARY KEY, n INT); INSERT INTO items VALUES ('z', 0)");
         JdbcSink byDefault = JdbcSink.into(DATABASE, "items");
-        JdbcSink sink = key == null ? byDefault : byDefault.replacing(key);
+        JdbcSink sink = key == null ? byDefault : byDefault.upserting(key);
         if (hasOffsets) {
             run("out", sink);
         }

@@ -26,7 +26,7 @@ record Failure(String exception, String message, String topic, int partition, lo
     private static final String RETRY = "splashdam.retry.";
 
     /** Marks the letter of a sink that keeps only the last record of each row. */
-    static final String REPLACES_ROW = CONNECT + "replaces.row";
+    static final String UPSERT = CONNECT + "upsert";
 
     static final String STEP = RETRY + "step";
     private static final Pattern STEP_AND_TASK = Pattern.compile("([\\w.-]+-store)/(\\d{1,9})/.*");

@@ -70,7 +70,7 @@ final class TopicReplay extends Replay {
 
     private boolean isReplaced(Letter letter, NewRecord dead) {
         if (dead.key() == null
-                || dead.headers().stream().noneMatch(header -> header.key().equals(Failure.REPLACES_ROW))) {
+                || dead.headers().stream().noneMatch(header -> header.key().equals(Failure.UPSERT))) {
             return false;
         }
         int partition = letter.originalPartition();

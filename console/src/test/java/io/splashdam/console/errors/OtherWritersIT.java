@@ -77,7 +77,7 @@ class OtherWritersIT {
     }
 
     @Test
-    void aSinkThatReplacesRowsGetsNoOlderRecordAgain(@TempDir Path directory) throws Exception {
+    void aSinkThatUpsertsGetsNoOlderRecordAgain(@TempDir Path directory) throws Exception {
         Records.append(node, "orders", 0, "k", "{\"id\":\"k\",\"cents\":1}");
         Records.append(node, "orders", 0, "last", "{}");
         String url = "jdbc:sqlite:" + directory.resolve("orders.db");

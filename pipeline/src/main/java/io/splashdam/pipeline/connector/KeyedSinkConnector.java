@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Describes a target in which each record replaces or deletes a row, so that writing a record again does no harm. Immutable.
  *
- * <p>Only such a sink receives the corrections after a return to a savepoint. If the log was restored from a backup,
+ * <p>Only such a sink receives the corrections after a rollback. If the log was restored from a backup,
  * {@link Sink#write} is called without records to set the positions back.
  */
 public interface KeyedSinkConnector extends SinkConnector {

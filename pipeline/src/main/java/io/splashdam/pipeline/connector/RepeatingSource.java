@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * Describes a source that can notice, but cannot prevent, that it passes on records twice. The summary of each run and the plan
- * report this, and a run to the end fails, until the user accepts the results. Immutable.
+ * report this, and a bounded run fails, until the user accepts the results. Immutable.
  */
 public interface RepeatingSource extends SourceConnector {
     /**

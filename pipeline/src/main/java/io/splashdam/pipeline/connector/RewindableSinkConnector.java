@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Describes a target that appends records, and can remove the latest ones after a return to a savepoint or the restore of a
+ * Describes a target that appends records, and can remove the latest ones after a rollback or the restore of a
  * backup. Immutable.
  */
 public interface RewindableSinkConnector extends SinkConnector {
@@ -21,7 +21,7 @@ public interface RewindableSinkConnector extends SinkConnector {
          * After a crash, the positions are either the old ones, or all of these records have been set aside.
          *
          * @param lost the first offset that the log has lost, for the partitions in which the target is ahead of the log
-         * @param withdrawn the offsets of each partition that returns to savepoints have withdrawn. {@link #write} does not get their
+         * @param withdrawn the offsets of each partition that rollbacks have withdrawn. {@link #write} does not get their
          *     records. The sink stores these offsets. Its records are wrong from the first offset at which they differ from the stored ones
          * @param beforeChange must be called with the lowered positions before the target is changed
          * @return where the records are now, for people; absent if the target had none of them

@@ -33,7 +33,7 @@ public class UnpaidOrders {
     }
 
     static PipelineBuilder pipeline(Database database, URI alerts) {
-        var table = JdbcSink.into(database, "orders").replacing("order");
+        var table = JdbcSink.into(database, "orders").upserting("order");
         return Pipeline.builder("shop")
                 .source("events", HttpSource.of("order"))
                 .application("watch", UnpaidOrders::topology)

@@ -162,7 +162,7 @@ class RecordMatrixIT {
                 pipeline.sink(
                         target.name("keys"),
                         "keys",
-                        target.table(directory, "keys").replacingByRecordKey(keyColumns));
+                        target.table(directory, "keys").upsertingByRecordKey(keyColumns));
             }
         }
         List<String> refused = Arrays.stream(Target.values())

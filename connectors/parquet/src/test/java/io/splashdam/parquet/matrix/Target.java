@@ -40,7 +40,7 @@ enum Target {
 
     SinkConnector sink(Path directory, String rows) throws Exception {
         return isDatabase()
-                ? table(directory, rows).replacing("id")
+                ? table(directory, rows).upserting("id")
                 : FileSink.into(directory.resolve(name(rows))).as(Format.valueOf(name()));
     }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         name = "savepoint",
         description = {
             "Copy the state and the offsets of a stopped pipeline to a directory.",
-            "Its producers may go on. `rollback` returns to this point.",
+            "Its producers may go on. `rollback` goes back to this point.",
             ""
         })
 public final class SavepointCommand extends PipelineCommand {

@@ -23,7 +23,7 @@ public enum Cause {
     /** Records were late, or were deleted before they were read. */
     DROPPED(Kind.INCOMPLETE),
 
-    /** The same has happened in a run to the end that began without state, so that repeating it would not help. */
+    /** The same has happened in a bounded run that began without state, so that repeating it would not help. */
     DROPPED_BY_FRESH_RUN(Kind.INCOMPLETE),
 
     /** A file was edited, or the state or a topic does not fit. Each start finds this again, so it is not stored. */

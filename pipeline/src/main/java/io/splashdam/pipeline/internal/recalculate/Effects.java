@@ -8,8 +8,8 @@ import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.reset.Stopped;
+import io.splashdam.pipeline.internal.runtime.BoundedReplay;
 import io.splashdam.pipeline.internal.runtime.Failures;
-import io.splashdam.pipeline.internal.runtime.LimitedRun;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.streams.engine.log.LogClient;
 import java.util.ArrayList;
@@ -256,7 +256,7 @@ final class Effects {
         Map<String, List<Long>> ends = new TreeMap<>(chain.processed());
         chain.inputs().forEach(topic -> ends.putIfAbsent(topic, List.of()));
         try {
-            LimitedRun.deliver(instance, started, Chain.ids(chain.applications), ends, heldMs);
+            BoundedReplay.deliver(instance, started, Chain.ids(chain.applications), ends, heldMs);
         } catch (RuntimeException e) {
             throw Failures.convert(e);
         }

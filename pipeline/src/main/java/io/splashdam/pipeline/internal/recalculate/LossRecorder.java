@@ -39,7 +39,7 @@ final class LossRecorder {
     /**
      * Must be created before any record flows.
      *
-     * @param hasAllInput true for a run to the end whose sources begin at their beginning, or have read everything
+     * @param hasAllInput true for a bounded run whose sources begin at their beginning, or have read everything
      */
     LossRecorder(Review review, PipelineInstance instance, boolean hasAllInput) {
         this.records = instance.records();
@@ -87,7 +87,7 @@ final class LossRecorder {
         return fresh.contains(part) ? Cause.DROPPED_BY_FRESH_RUN : Cause.DROPPED;
     }
 
-    /** Records the losses that fail a run to the end. The share of late records is known only now. */
+    /** Records the losses that fail a bounded run. The share of late records is known only now. */
     void recordLosses() {
         applications.forEach((part, app) -> {
             List<String> losses = ApplicationTotals.lateLosses(List.of(app));

@@ -47,7 +47,7 @@ final class RecalculationPlan {
     }
 
     /**
-     * Returns what a run to the end recalculates by itself. It always follows its mirrors, and finishes an interrupted
+     * Returns what a bounded run recalculates by itself. It always follows its mirrors, and finishes an interrupted
      * recalculation.
      *
      * @param isCause selects further causes

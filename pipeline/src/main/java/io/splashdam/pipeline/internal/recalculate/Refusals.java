@@ -80,14 +80,14 @@ public final class Refusals {
                 PipelineException.Reason.INCOMPLETE,
                 "the results are incomplete. " + String.join(".\n", losses) + ".\n"
                         + (obstacles.isEmpty() ? "" : describe(obstacles))
-                        + "Each run to the end fails until you decide. " + answers(List.of(), obstacles));
+                        + "Each bounded run fails until you decide. " + answers(List.of(), obstacles));
     }
 
     static PipelineException repeated(List<Difference> repeats) {
         return new PipelineException(
                 PipelineException.Reason.INCOMPLETE,
                 "the results count records twice:\n" + reasons(repeats)
-                        + "Each run to the end fails until you do that, or keep the present results with "
+                        + "Each bounded run fails until you do that, or keep the present results with "
                         + PipelineRemedies.ACCEPT);
     }
 

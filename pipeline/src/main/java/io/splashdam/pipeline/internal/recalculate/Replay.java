@@ -3,7 +3,7 @@ package io.splashdam.pipeline.internal.recalculate;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
-import io.splashdam.pipeline.internal.runtime.LimitedRun;
+import io.splashdam.pipeline.internal.runtime.BoundedReplay;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.task.ConnectorHold;
 import io.splashdam.streams.engine.log.Election;
@@ -34,7 +34,7 @@ final class Replay {
     private final Boundary boundary;
     private final List<Recipient> recipients;
     private final Set<String> newInputs;
-    private final LimitedRun limited;
+    private final BoundedReplay bounded;
     private volatile boolean isPassed;
 
     private Replay(PipelineInstance instance, Review review, Boundary boundary, List<Recipient> recipients) {
@@ -48,7 +48,7 @@ final class Replay {
         ends.keySet().retainAll(chain.inputs());
         this.newInputs = new TreeSet<>(chain.inputs());
         newInputs.removeAll(ends.keySet());
-        this.limited = new LimitedRun(instance, Chain.ids(chain.applications), ends, boundary.heldMs());
+        this.bounded = new BoundedReplay(instance, Chain.ids(chain.applications), ends, boundary.heldMs());
         for (ManagedApplication app : instance.apps()) {
             app.repeatClock(boundary.clocks().getOrDefault(app.id(), Map.of()));
         }
@@ -87,8 +87,8 @@ final class Replay {
                 "Pipeline {} processes its old input again, and sends no results of it to {}",
                 instance.definition().id(),
                 recipients.stream().map(Recipient::name).toList());
-        limited.addWholeTopics(newInputs, isEnding);
-        limited.process(boundary.closesWindows(), this::isPassedElsewhere);
+        bounded.addWholeTopics(newInputs, isEnding);
+        bounded.process(boundary.closesWindows(), this::isPassedElsewhere);
         List<Unsent> unsent = new ArrayList<>();
         try (Election election = Reviewer.awaitElection(instance, logClient)) {
             if (!isPassedElsewhere()) {
@@ -99,7 +99,7 @@ final class Replay {
                 Boundary.delete(records);
             }
         }
-        limited.lift();
+        bounded.lift();
         isPassed = true;
         return unsent;
     }

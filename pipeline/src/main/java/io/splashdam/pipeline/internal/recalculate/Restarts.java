@@ -130,9 +130,9 @@ final class Restarts {
         if (renewed.contains(topic) || cluster.logClient().partitionCount(topic) < 0) {
             return Optional.empty();
         }
-        // Only sinks skip the results that a return to a savepoint has withdrawn.
+        // Only sinks skip the results that a rollback has withdrawn.
         if (reader.isApplication() && hasWithdrawnRecords(topic)) {
-            return Optional.of("it has records that a return to a savepoint has withdrawn");
+            return Optional.of("it has records that a rollback has withdrawn");
         }
         History history = new History(review.topic(topic));
         return history.expired().or(() -> needsUpdates(reader, topic) ? history.compacted() : Optional.empty());

@@ -57,7 +57,7 @@ public final class ResultChecks {
         this.fingerprints = new Fingerprints(definition);
     }
 
-    /** Returns what a run to the end would do, and what a recalculation would do. Changes nothing. */
+    /** Returns what a bounded run would do, and what a recalculation would do. Changes nothing. */
     public PipelinePlan plan(PipelineInstance instance) {
         return reviewing(
                 instance, reviewer -> new StartChecks(instance).complete(reviewer.plan(keys.isOnChange(), allowed)));

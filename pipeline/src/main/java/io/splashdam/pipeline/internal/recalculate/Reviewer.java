@@ -32,7 +32,7 @@ final class Reviewer implements AutoCloseable {
     /** How long the sessions of killed instances are waited for, as in a reset. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** Selects the causes for which a run to the end recalculates with {@code recalculate.on.change}. */
+    /** Selects the causes for which a bounded run recalculates with {@code recalculate.on.change}. */
     static final Predicate<Cause> ON_CHANGE = cause -> cause.isEdit() || cause == Cause.DROPPED;
 
     private final PipelineInstance instance;
@@ -77,7 +77,7 @@ final class Reviewer implements AutoCloseable {
                 : review.withConflicts(new StartChecks(instance).conflicts());
     }
 
-    /** Returns what a run to the end would do, and what a recalculation would do. Changes nothing. */
+    /** Returns what a bounded run would do, and what a recalculation would do. Changes nothing. */
     PipelinePlan plan(boolean isOnChange, Set<String> allowed) {
         Review review = reviewWithConflicts();
         Recalculation onChange = review.editedFeeds().isEmpty()
@@ -100,12 +100,12 @@ final class Reviewer implements AutoCloseable {
         return new PipelinePlan(start.applications(), start.states(), shown, false, Storage.NONE, List.of(), refusal);
     }
 
-    /** Returns true if a run to the end has to recalculate even without {@code recalculate.on.change}. Skips the checks of a start. */
+    /** Returns true if a bounded run has to recalculate even without {@code recalculate.on.change}. Skips the checks of a start. */
     boolean hasWorkForEachRun() {
         return !planOnChange(review(), false, Set.of()).parts().isEmpty();
     }
 
-    /** Returns what a run to the end recalculates by itself. An obstacle to counting late records does not block an edit. */
+    /** Returns what a bounded run recalculates by itself. An obstacle to counting late records does not block an edit. */
     RecalculationPlan planOnChange(Review review, boolean isOnChange, Set<String> allowed) {
         if (!isOnChange) {
             return RecalculationPlan.ofRun(review, cause -> false);

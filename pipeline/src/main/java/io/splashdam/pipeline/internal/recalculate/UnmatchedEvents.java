@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Records for each mirrored table whether an event may have lacked a row, and where the topic of the table ended at that time. The
- * entry is written before a run, so that a kill cannot hide such an event. A run to the end withdraws it if it has counted none.
+ * entry is written before a run, so that a kill cannot hide such an event. A bounded run withdraws it if it has counted none.
  * Used by one thread.
  */
 final class UnmatchedEvents {

@@ -31,7 +31,7 @@ public final class PipelineRemedies {
 
     private PipelineRemedies() {}
 
-    /** Names the recalculation for a service, which continues afterwards, or else for a run to the end. */
+    /** Names the recalculation for a service, which continues afterwards, or else for a bounded run. */
     public static Remedy recalculate(boolean isService) {
         return recalculate(List.of(), List.of(), isService);
     }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** A reset, a savepoint, a return to a savepoint, a rescale or a move, with the choices of the user. */
+/** A reset, a savepoint, a rollback, a rescale or a move, with the choices of the user. */
 public interface Operation {
     /** Executes the operation, or only plans it. */
     ResetReport run(Request request);

@@ -98,7 +98,7 @@ public record Request(
         return groups;
     }
 
-    /** Reads what the returns to savepoints have withdrawn. */
+    /** Reads what the rollbacks have withdrawn. */
     public Withdrawal withdrawal() {
         return new Withdrawal(new PipelineRecords(cluster.logClient(), pipelineId()));
     }

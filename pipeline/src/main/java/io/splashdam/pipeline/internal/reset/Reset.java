@@ -96,7 +96,7 @@ final class Reset {
         return Scope.of(request.graph(), selected, emptied);
     }
 
-    /** An unfinished rescale or return to a savepoint can still be completed, with the state. */
+    /** An unfinished rescale or rollback can still be completed, with the state. */
     private static boolean canKeepState(ResetState state) {
         return state instanceof ResetState.Pending && !(state instanceof ResetState.PendingReset);
     }

@@ -124,6 +124,6 @@ public final class RecordKey {
     public static BadRowException missing(String column) {
         return new BadRowException("the value has no field " + column + ", which belongs to the key of the row;"
                 + " to take it from the key of the record, set key.columns and pk.mode=record_key"
-                + PipelineRemedies.inJava("replacingByRecordKey"));
+                + PipelineRemedies.inJava("upsertingByRecordKey"));
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a return to a savepoint which row a record writes (ADR 171). Not part of the public API. Immutable. */
+/** Tells a rollback which row a record writes (ADR 171). Not part of the public API. Immutable. */
 public final class RowNames {
     private final RecordKey keys;
 

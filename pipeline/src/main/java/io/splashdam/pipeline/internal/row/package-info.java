@@ -1,5 +1,5 @@
 /**
- * Reads a JSON record as a row with a key and typed fields. Sinks of tables and the return to a savepoint share these rules, so that they
+ * Reads a JSON record as a row with a key and typed fields. Sinks of tables and the rollback share these rules, so that they
  * agree on the row that a record replaces. The classes do no I/O.
  */
 @NullMarked

@@ -51,7 +51,7 @@ record Manifest(
      * @param unread null unless an application of the pipeline reads the topic
      * @param keyFields the fields of a value by which the sinks replace rows; empty for the key of a record, or else null
      * @param hasExpired true if the sinks may have rows that are older than the content
-     * @param returns the earlier returns of each partition
+     * @param returns the earlier rollbacks of each partition
      */
     record Output(
             List<Long> ends,

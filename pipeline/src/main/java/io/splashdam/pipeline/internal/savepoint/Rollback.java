@@ -185,7 +185,7 @@ final class Rollback {
         }
     }
 
-    /** A return to another savepoint can have withdrawn records without changing the end offsets. */
+    /** A rollback to another savepoint can have withdrawn records without changing the end offsets. */
     private boolean hasSameReturns(String topic, Manifest.Output output) {
         List<List<Return>> present = request.withdrawal()
                 .returns(cluster.logClient().topicId(topic), output.ends().size());
@@ -223,7 +223,7 @@ final class Rollback {
                             part.id(),
                             topic + " from " + offsets + ", as at " + Instant.ofEpochSecond(manifest.timeMs() / 1000));
                 });
-        report.noteUnsavedStores(part.id(), saved.definitions(), "a return");
+        report.noteUnsavedStores(part.id(), saved.definitions(), "a rollback");
         if (part.hasUnknownOutputs()) {
             report.note(
                     part.key()
@@ -270,7 +270,7 @@ final class Rollback {
                         "correct files",
                         part.key(),
                         "at its next start, it sets aside what it has written of " + topic + " since the savepoint");
-            } else if (sink instanceof KeyedSinkConnector keyed && output.keyFields() != null && replacesRows(keyed)) {
+            } else if (sink instanceof KeyedSinkConnector keyed && output.keyFields() != null && upserts(keyed)) {
                 report.step("write again", part.key(), topic + " with its corrections");
                 noteKeptRows(part, topic, output);
                 continue;
@@ -291,11 +291,11 @@ final class Rollback {
         }
     }
 
-    private static boolean replacesRows(KeyedSinkConnector sink) {
+    private static boolean upserts(KeyedSinkConnector sink) {
         try {
             return sink.keyFields().isPresent();
         } catch (IOException e) {
-            // A return must not need the database. The savepoint has found a table with a key.
+            // A rollback must not need the database. The savepoint has found a table with a key.
             return true;
         }
     }
@@ -361,16 +361,15 @@ final class Rollback {
             }
             copier.install(id, saved, offsets);
         });
-        restoreProvenance();
+        rollBackProvenance();
     }
 
     /** An output that has been created again, as by a recalculation, lacks the results from before the savepoint. */
-    private void restoreProvenance() {
+    private void rollBackProvenance() {
         Metadata records = new PipelineRecords(cluster.logClient(), request.pipelineId()).read();
         manifest.provenance().forEach((key, entry) -> records.put(Provenance.TYPE, key, entry));
         var undone = new io.splashdam.pipeline.internal.provenance.Reason(
-                Cause.STALE,
-                "its target still has results that a return to a savepoint has undone, unless they were removed");
+                Cause.STALE, "its target still has results that a rollback has undone, unless they were removed");
         records.update(Provenance.TYPE, uncorrected, (key, entry) -> entry.with(undone));
         for (String topic : changed.keySet()) {
             if (!isSameTopic(topic)) {

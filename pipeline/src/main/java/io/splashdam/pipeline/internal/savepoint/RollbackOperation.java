@@ -7,7 +7,7 @@ import io.splashdam.pipeline.internal.reset.Operation;
 import io.splashdam.pipeline.internal.reset.Request;
 import java.util.Set;
 
-/** Describes a return to a savepoint. {@link RollbackOptions} explains the choices. */
+/** Describes a rollback to a savepoint. {@link RollbackOptions} explains the choices. */
 public record RollbackOperation(Location directory, Set<String> kept, Set<String> skipped, boolean isDryRun)
         implements Operation {
     @Override

@@ -125,7 +125,7 @@ final class Savepoint {
                 saved.topics().put(topic, new Manifest.Internal(cluster.describe(topic), records));
             }
         }
-        report.noteUnsavedStores(id, saved.definitions(), "a return");
+        report.noteUnsavedStores(id, saved.definitions(), "a rollback");
     }
 
     private void saveOutput(String topic, @Nullable List<String> keyFields, Withdrawal withdrawal) {

@@ -30,7 +30,7 @@ final class SinkTables {
                     sink.keyFields().ifPresent(found::add);
                 }
             } catch (IOException e) {
-                // A savepoint must not need the database. A return reports that it cannot correct this sink.
+                // A savepoint must not need the database. A rollback reports that it cannot correct this sink.
                 return Optional.empty();
             }
         }

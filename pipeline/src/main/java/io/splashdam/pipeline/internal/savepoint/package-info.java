@@ -2,7 +2,7 @@
  * Copies the state of stopped applications, for a savepoint or a rescale (ADRs 159 and 160). Used by the caller's thread.
  *
  * <pre>
- *   Savepoint ─► Archive in a directory ─► Restore ─┬─► Copier installs the state
+ *   Savepoint ─► Archive in a directory ─► Rollback ┬─► Copier installs the state
  *   Rescale   ─► Archive in a topic ────────────────┘
  * </pre>
  */

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Makes a sink read the corrections of a return to a savepoint before any new result.
+ * Makes a sink read the corrections of a rollback before any new result.
  *
  * <p>Owned by the thread of the {@link SinkTask}.
  */

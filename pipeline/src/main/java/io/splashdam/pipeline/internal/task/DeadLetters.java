@@ -70,16 +70,16 @@ final class DeadLetters {
      * Handles a record that a sink has rejected.
      *
      * @param line the {@link LineHeader} that the record had in its topic
-     * @param replacesRows true if the sink keeps only the last record of each row. A replay must then not follow a newer one
+     * @param upserts true if the sink keeps only the last record of each row. A replay must then not follow a newer one
      * @throws BadRecordException if bad records stop the connector
      */
-    void reject(Outputs outputs, SinkRecord record, @Nullable Header line, String reason, boolean replacesRows) {
+    void reject(Outputs outputs, SinkRecord record, @Nullable Header line, String reason, boolean upserts) {
         List<Header> headers = new ArrayList<>(record.headers());
         headers.add(header("topic", record.partition().topic()));
         headers.add(header("partition", Integer.toString(record.partition().partition())));
         headers.add(header("offset", Long.toString(record.offset())));
-        if (replacesRows) {
-            headers.add(header("replaces.row", "true"));
+        if (upserts) {
+            headers.add(header("upsert", "true"));
         }
         String place = record.partition() + " offset " + record.offset() + LineHeader.suffix(line);
         describe(headers, "TASK_PUT", place, reason);

@@ -31,7 +31,7 @@ final class RowOrderCheck {
 
     private final String connector;
     private final String system;
-    private final Supplier<Withdrawal> returns;
+    private final Supplier<Withdrawal> rollbacks;
     private final PositionHeader.Writers writers = new PositionHeader.Writers();
     private Map<String, String> topicIds = Map.of();
     private boolean hasSeveralPartitions;
@@ -39,11 +39,11 @@ final class RowOrderCheck {
     private @Nullable Withdrawal knownReturns;
     private volatile @Nullable String finding;
 
-    /** @param returns reads the returns to savepoints from the log */
-    RowOrderCheck(String connector, String system, Supplier<Withdrawal> returns) {
+    /** @param rollbacks reads the rollbacks from the log */
+    RowOrderCheck(String connector, String system, Supplier<Withdrawal> rollbacks) {
         this.connector = connector;
         this.system = system;
-        this.returns = returns;
+        this.rollbacks = rollbacks;
     }
 
     /** Forgets the rows, because the partitions may have changed. A finding stays. */
@@ -71,7 +71,7 @@ final class RowOrderCheck {
         for (int i = 0; i < stored.size(); i++) {
             SinkRecord record = stored.get(i);
             long writer = writers.of(headers.apply(record), record.partition().partition());
-            // The key of a return's tombstone need not name its row.
+            // The key of a rollback's tombstone need not name its row.
             Conflict conflict = Withdrawal.isMarked(record) ? null : recent.add(record, writer, decoded.get(i));
             if (conflict != null && !isCorrected(conflict)) {
                 report(conflict);
@@ -80,13 +80,13 @@ final class RowOrderCheck {
         }
     }
 
-    /** Returns true if a return has put the records in order, because a sink reads its corrections before later results. */
+    /** Returns true if a rollback has put the records in order, because a sink reads its corrections before later results. */
     private boolean isCorrected(Conflict conflict) {
         if (knownReturns != null && precedesReturn(conflict, knownReturns)) {
             return true;
         }
-        // A return can also happen while the sink runs.
-        knownReturns = returns.get();
+        // A rollback can also happen while the sink runs.
+        knownReturns = rollbacks.get();
         return precedesReturn(conflict, knownReturns);
     }
 

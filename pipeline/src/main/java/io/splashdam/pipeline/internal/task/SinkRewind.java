@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the records from a target that a return has withdrawn, or that the log has lost (ADR 187). Used once, by the
+ * Removes the records from a target that a rollback has withdrawn, or that the log has lost (ADR 187). Used once, by the
  * thread of the connector's task.
  *
  * <p>The group gets the lower offsets first. After a crash, the target is then ahead of its group, and is rewound again.
@@ -66,7 +66,7 @@ final class SinkRewind {
                     place);
         } else {
             log.info(
-                    "Connector {} writes again from the offsets {} after a return to a savepoint. It has moved the later"
+                    "Connector {} writes again from the offsets {} after a rollback. It has moved the later"
                             + " records to {}",
                     name,
                     positions,

@@ -80,7 +80,7 @@ public final class SinkTask extends ConnectorTask {
     /** Null unless the open sink is replacing its target. */
     private @Nullable SinkReplacement replacement;
 
-    /** True if the open sink replaces rows by their keys. */
+    /** True if the open sink upserts. */
     private boolean isIdempotent;
 
     public SinkTask(
@@ -237,7 +237,7 @@ public final class SinkTask extends ConnectorTask {
             }
             assign(partition, start, source);
         }
-        // A return can also happen while the sink runs.
+        // A rollback can also happen while the sink runs.
         withdrawal = null;
         // The source notices only those topics that are created again after their assignment.
         if (!sinkTopics.ids().equals(topicIds)) {

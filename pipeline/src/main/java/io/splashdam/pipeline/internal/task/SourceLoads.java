@@ -54,10 +54,10 @@ final class SourceLoads {
     /**
      * Returns the header for the next record of a partition, or null. Only its first record in a transaction needs one.
      *
-     * @param isOfRunToEnd false in a service
+     * @param isBounded false in a service
      */
     @Nullable
-    Header header(int partition, boolean isOfRunToEnd) {
+    Header header(int partition, boolean isBounded) {
         if (!isLoading || namedPartitions.get(partition)) {
             return null;
         }
@@ -65,7 +65,7 @@ final class SourceLoads {
             // The time keeps the numbers ascending even if the offsets have been deleted.
             state = new LoadState(Math.max(state.number() + 1, clock.millis()), 0, true);
         }
-        return state.header(pipeline, source, isOfRunToEnd);
+        return state.header(pipeline, source, isBounded);
     }
 
     /** Called when a record with the {@link #header} has been appended. */

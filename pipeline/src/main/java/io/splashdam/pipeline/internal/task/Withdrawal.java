@@ -18,7 +18,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the records that returns to savepoints have withdrawn, and the tombstones of these returns (ADR 187). Used by one thread at a time.
+ * Identifies the records that rollbacks have withdrawn, and the tombstones of these rollbacks (ADR 187). Used by one thread at a time.
  */
 public final class Withdrawal {
     private static final String HEADER = "splashdam.withdrawn";
@@ -30,7 +30,7 @@ public final class Withdrawal {
     private final Map<String, Returns> entries;
 
     /**
-     * Describes a return in one partition. The names are part of the format of a savepoint.
+     * Describes a rollback in one partition. The names are part of the format of a savepoint.
      *
      * @param from the end offset at the savepoint
      * @param undoneEnd the offset after the undone results. Corrections and copies of unread records follow them
@@ -44,16 +44,16 @@ public final class Withdrawal {
         }
     }
 
-    /** Holds the returns that are in effect for one partition, with the oldest one first. */
+    /** Holds the rollbacks that are in effect for one partition, with the oldest one first. */
     private record Returns(List<Return> all) {}
 
-    /** Reads the returns of a pipeline from the log. */
+    /** Reads the rollbacks of a pipeline from the log. */
     public Withdrawal(PipelineRecords records) {
         this.stored = records.read();
         this.entries = stored.all(TYPE);
     }
 
-    /** Replaces the returns of each partition of a topic in the log. This object keeps the earlier ones. */
+    /** Replaces the rollbacks of each partition of a topic in the log. This object keeps the earlier ones. */
     public void replace(String topicId, List<List<Return>> returns) {
         for (int partition = 0; partition < returns.size(); partition++) {
             stored.put(TYPE, name(topicId, partition), new Returns(returns.get(partition)));
@@ -61,7 +61,7 @@ public final class Withdrawal {
         stored.write();
     }
 
-    /** Returns the returns that are in effect for each partition of a topic, with the oldest one first. */
+    /** Returns the rollbacks that are in effect for each partition of a topic, with the oldest one first. */
     public List<List<Return>> returns(String topicId, int partitionCount) {
         return IntStream.range(0, partitionCount)
                 .mapToObj(partition -> returnsIn(topicId, partition).toList())
@@ -73,16 +73,16 @@ public final class Withdrawal {
     }
 
     /**
-     * Returns the offsets that a sink does not write. A sink that replaces rows needs the corrections. It also needs the
+     * Returns the offsets that a sink does not write. A sink that upserts needs the corrections. It also needs the
      * copies of unread records, because compaction may have removed their originals.
      */
     Map<TopicPartition, OffsetRanges> skipped(
-            List<TopicPartition> partitions, Map<String, String> topicIds, boolean replacesRows) {
+            List<TopicPartition> partitions, Map<String, String> topicIds, boolean upserts) {
         Map<TopicPartition, OffsetRanges> skipped = new HashMap<>();
         for (TopicPartition partition : partitions) {
             List<OffsetRanges.Range> ranges = returnsIn(
                             topicIds.getOrDefault(partition.topic(), ""), partition.partition())
-                    .map(each -> new OffsetRanges.Range(each.from, replacesRows ? each.undoneEnd : each.end))
+                    .map(each -> new OffsetRanges.Range(each.from, upserts ? each.undoneEnd : each.end))
                     .toList();
             skipped.put(partition, new OffsetRanges(ranges));
         }
@@ -113,7 +113,7 @@ public final class Withdrawal {
         return returnsIn(topicId, partition).mapToLong(Return::end).reduce(0, Math::max);
     }
 
-    /** Returns true for an undone result, and for a tombstone of a return. */
+    /** Returns true for an undone result, and for a tombstone of a rollback. */
     boolean includes(SinkRecord record, String topicId) {
         return find(record.headers()).isPresent()
                 || returnsIn(topicId, record.partition().partition())

@@ -121,7 +121,7 @@ class SameResultsIT {
             pipelines.add(new PipelineInstance(definition, log, new RunSignals()));
         }
 
-        runToTheEnd();
+        runBounded();
 
         assertThat(counts.values().stream().mapToLong(Long::longValue).sum()).isEqualTo(ORDERS.size());
         assertThat(counts).isEqualTo(expected);
@@ -163,7 +163,7 @@ class SameResultsIT {
     }
 
     /** Holds the instances until each of them has tasks of both applications. */
-    private void runToTheEnd() throws InterruptedException {
+    private void runBounded() throws InterruptedException {
         pipelines.forEach(each -> each.startHeld(true));
         await().pollInterval(Duration.ofMillis(10))
                 .atMost(TIMEOUT)

@@ -106,7 +106,7 @@ final class ScannedInput {
     /** Called when a record that names a load has been read for the task. */
     void onLoad(Snapshot load) {
         if (hold.rule().hasProducers() && loads.add(load)) {
-            if (load.isOfRunToEnd()) {
+            if (load.isBounded()) {
                 hold.onPaused();
             } else {
                 hold.onLoad();

@@ -90,11 +90,11 @@ public final class InputLimit {
     }
 
     private RecordSource limited(RecordSource source) {
-        return isSet() ? new LimitedSource(source, this) : source;
+        return isSet() ? new BoundedSource(source, this) : source;
     }
 
     private GroupMember limited(GroupMember member) {
-        return isSet() ? new LimitedSource.Member(member, this) : member;
+        return isSet() ? new BoundedSource.Member(member, this) : member;
     }
 
     private Map<TopicPartition, Long> limited(Map<?, ?> logEnds) {

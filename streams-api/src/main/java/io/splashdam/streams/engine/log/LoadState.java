@@ -48,10 +48,10 @@ public record LoadState(long number, long transactions, boolean isOpen) {
     /**
      * Returns the header by which a record names this load. It must precede all other headers of the record.
      *
-     * @param isOfRunToEnd true if the source stops at the end of its data
+     * @param isBounded true if the source stops at the end of its data
      */
-    public Header header(String pipeline, String source, boolean isOfRunToEnd) {
-        return SnapshotHeader.naming(new Snapshot(new Snapshot.Origin(pipeline, source), number, isOfRunToEnd));
+    public Header header(String pipeline, String source, boolean isBounded) {
+        return SnapshotHeader.naming(new Snapshot(new Snapshot.Origin(pipeline, source), number, isBounded));
     }
 
     public String text() {

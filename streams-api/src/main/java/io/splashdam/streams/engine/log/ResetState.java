@@ -92,7 +92,7 @@ public sealed interface ResetState {
         }
     }
 
-    /** A return to a savepoint has not finished. */
+    /** A rollback has not finished. */
     record PendingReturn(String steps, String directory) implements Pending {
         private static final String PREFIX = "rollback ";
 
@@ -103,7 +103,7 @@ public sealed interface ResetState {
 
         @Override
         public String name() {
-            return "return to a savepoint";
+            return "rollback";
         }
 
         @Override

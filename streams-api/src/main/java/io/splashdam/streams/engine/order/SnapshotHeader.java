@@ -24,7 +24,7 @@ public final class SnapshotHeader {
 
     private static final byte FOR_TABLES = -1;
     private static final byte FOR_ALL = -2;
-    private static final byte NAME_IN_RUN_TO_END = -3;
+    private static final byte NAME_IN_BOUNDED_RUN = -3;
     private static final byte NAME_IN_SERVICE = -4;
     private static final int BYTES = 1 + Long.BYTES;
 
@@ -34,7 +34,7 @@ public final class SnapshotHeader {
     public static Header naming(Snapshot load) {
         byte[] origin = (load.origin().pipeline() + "\t" + load.origin().source()).getBytes(UTF_8);
         ByteBuffer value = ByteBuffer.allocate(BYTES + origin.length)
-                .put(load.isOfRunToEnd() ? NAME_IN_RUN_TO_END : NAME_IN_SERVICE)
+                .put(load.isBounded() ? NAME_IN_BOUNDED_RUN : NAME_IN_SERVICE)
                 .putLong(load.number())
                 .put(origin);
         return new RecordHeader(PositionHeader.KEY, value.array());
@@ -51,7 +51,9 @@ public final class SnapshotHeader {
             return null;
         }
         byte[] value = headers.get(0).value();
-        if (value == null || value.length <= BYTES || (value[0] != NAME_IN_RUN_TO_END && value[0] != NAME_IN_SERVICE)) {
+        if (value == null
+                || value.length <= BYTES
+                || (value[0] != NAME_IN_BOUNDED_RUN && value[0] != NAME_IN_SERVICE)) {
             return null;
         }
         String origin = new String(value, BYTES, value.length - BYTES, UTF_8);
@@ -62,7 +64,7 @@ public final class SnapshotHeader {
         return new Snapshot(
                 new Snapshot.Origin(origin.substring(0, tab), origin.substring(tab + 1)),
                 ByteBuffer.wrap(value).getLong(1),
-                value[0] == NAME_IN_RUN_TO_END);
+                value[0] == NAME_IN_BOUNDED_RUN);
     }
 
     /** @param isOnlyForTables true if streams that read the same topic keep the order of its timestamps */

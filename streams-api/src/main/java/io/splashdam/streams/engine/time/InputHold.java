@@ -207,7 +207,7 @@ public final class InputHold {
     public void onScannedLoad(long offset, Snapshot load) {
         if (load.number() > loadNumber && wait.hasProducers()) {
             loadNumber = load.number();
-            serviceLoadOffset = load.isOfRunToEnd() ? Long.MAX_VALUE : offset;
+            serviceLoadOffset = load.isBounded() ? Long.MAX_VALUE : offset;
         }
     }
 

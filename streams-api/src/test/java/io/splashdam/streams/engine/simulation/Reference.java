@@ -70,14 +70,14 @@ final class Reference {
         List<SourceRecord> sources = new ArrayList<>();
         for (SourceRecord record : input) {
             if (record.partition().topic().equals(Pipeline.RAW)) {
-                reference.runToEnd(record);
+                reference.runBounded(record);
             } else {
                 sources.add(record);
             }
         }
         sources.addAll(reference.timed);
         sources.sort(pipeline.orderOfPositions());
-        sources.forEach(reference::runToEnd);
+        sources.forEach(reference::runBounded);
         reference.tasks.forEach(Task::close);
         return Results.of(pipeline, topic -> reference.outputs.getOrDefault(topic, List.of()));
     }
@@ -94,7 +94,7 @@ final class Reference {
         return run(pipeline, placed);
     }
 
-    private void runToEnd(SourceRecord record) {
+    private void runBounded(SourceRecord record) {
         deliver(record.partition(), record.message());
         while (!waiting.isEmpty()) {
             waiting.remove().run();

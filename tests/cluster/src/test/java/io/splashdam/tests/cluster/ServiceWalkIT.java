@@ -88,7 +88,7 @@ class ServiceWalkIT {
                     .application("sums", Shop::totals)
                     .sink(
                             "totals",
-                            JdbcSink.into(database, "totals").replacing("shop").creatingTable(),
+                            JdbcSink.into(database, "totals").upserting("shop").creatingTable(),
                             Total.class)
                     .main(args);
         }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Ends a pipeline whose source is a plugin. */
 class SourceEndIT extends WithPlugins {
     private static final String RUN = "run p.properties --embedded data";
-    private static final String TO_THE_END = RUN + " --close-windows";
+    private static final String RUN_AND_CLOSE = RUN + " --close-windows";
 
     /** Takes each number for its time, and counts them in windows of ten. */
     public static final class Tens {
@@ -70,11 +70,11 @@ class SourceEndIT extends WithPlugins {
     @Test
     @Tag("soak")
     void aQuietSourceEndsAndTheNextRunContinuesIt() throws Exception {
-        machine.start(TO_THE_END).awaitExit(0);
+        machine.start(RUN_AND_CLOSE).awaitExit(0);
         assertThat(machine.lines("lines")).containsExactly("from 0: 10", "from 10: 10");
 
         machine.write("count", "25");
-        machine.start(TO_THE_END).awaitExit(0);
+        machine.start(RUN_AND_CLOSE).awaitExit(0);
 
         assertThat(machine.lines("lines")).containsExactly("from 0: 10", "from 10: 10", "from 20: 5");
     }
@@ -83,10 +83,10 @@ class SourceEndIT extends WithPlugins {
     @Test
     @Tag("soak")
     void theQuietTimeBeginsWhenTheTaskHasStarted() throws Exception {
-        machine.start(TO_THE_END).awaitExit(0);
+        machine.start(RUN_AND_CLOSE).awaitExit(0);
         machine.write("count", "25");
         Path lock = machine.write("count.locked");
-        var run = machine.start(TO_THE_END);
+        var run = machine.start(RUN_AND_CLOSE);
         eventually(() -> assertThat(run.output().lines().filter(line -> line.endsWith("Waiting for the lock")))
                 .hasSizeGreaterThan(40));
 
@@ -103,16 +103,16 @@ class SourceEndIT extends WithPlugins {
         machine.start(RUN).awaitExit(0);
 
         machine.write("count", "unreadable");
-        assertThat(machine.start(TO_THE_END).awaitExit(1)).contains("source.in: ", "unreadable");
+        assertThat(machine.start(RUN_AND_CLOSE).awaitExit(1)).contains("source.in: ", "unreadable");
 
         machine.write("count", "15");
         machine.write("down");
-        assertThat(machine.start(TO_THE_END).awaitExit(1)).contains("source.in is quiet", "The database is down");
+        assertThat(machine.start(RUN_AND_CLOSE).awaitExit(1)).contains("source.in is quiet", "The database is down");
 
         var live = machine.start("serve p.properties --embedded data --console off");
         command(0, "connectors --pause p-in --connect " + live.field("connect"));
         live.stop();
-        assertThat(machine.start(TO_THE_END).awaitExit(1)).contains("source.in is PAUSED");
+        assertThat(machine.start(RUN_AND_CLOSE).awaitExit(1)).contains("source.in is PAUSED");
 
         assertThat(machine.lines("lines")).containsExactly("from 0: 10");
     }

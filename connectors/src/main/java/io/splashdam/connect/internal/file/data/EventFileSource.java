@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *              └ a file of a feed was overwritten ─► {@link Export} ─► read it again, and pass on what is new; or fail
  * </pre>
  *
- * A run to the end reads the files of one listing. It then compares them again, to notice an edit during the run.
+ * A bounded run reads the files of one listing. It then compares them again, to notice an edit during the run.
  */
 public final class EventFileSource implements Source {
     private static final Logger log = LoggerFactory.getLogger(EventFileSource.class);

@@ -211,7 +211,7 @@ public final class FileSinkWriter implements RewindableSink, BufferingSink {
         return folder;
     }
 
-    /** A record can also be valid again, after a return to a savepoint that precedes its withdrawal. */
+    /** A record can also be valid again, after a rollback that precedes its withdrawal. */
     private Map<TopicPartition, Long> firstChanged(Map<TopicPartition, OffsetRanges> withdrawn) throws IOException {
         Map<TopicPartition, OffsetRanges> stored = rewind.skipped();
         Map<TopicPartition, Long> offsets = new HashMap<>();

@@ -107,8 +107,7 @@ public final class HttpReceiver implements Receiver {
 
     private @Nullable Page unavailability() {
         if (context.isOnce()) {
-            return Responses.unavailable(
-                    name(), "accepts no requests in a run to the end; run the pipeline as a service");
+            return Responses.unavailable(name(), "accepts no requests in a bounded run; run the pipeline as a service");
         }
         ConnectorState state = context.state();
         if (state == ConnectorState.PAUSED || state == ConnectorState.FAILED) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The SQL that writes rows with a given set of columns, or deletes rows.
  *
- * @param sql inserts the row, or replaces the row with the same key
+ * @param sql inserts or upserts the row
  * @param parameters the indexes of the columns whose values are the parameters of {@code sql}, in order
  * @param update a statement that is tried first and changes an existing row; null if none is needed. Some databases
  *     refuse to insert a row without a value for a NOT NULL column even if the row exists and would only be updated

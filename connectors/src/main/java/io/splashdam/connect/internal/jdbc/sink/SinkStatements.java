@@ -148,21 +148,21 @@ final class SinkStatements {
         List<Integer> others = without(strictIdentities, present).stream()
                 .filter(column -> !keys.contains(column))
                 .toList();
-        String replace = isMysql ? onDuplicateKey(others) : onConflict(others);
+        String upsert = isMysql ? onDuplicateKey(others) : onConflict(others);
         RowStatement update = update(present, null);
         List<Integer> absent = IntStream.range(0, columns.size())
                 .filter(column -> !present.contains(column))
                 .boxed()
                 .toList();
         return new RowStatement(
-                insert + values + replace,
+                insert + values + upsert,
                 present,
                 without(generated, absent).isEmpty() ? null : update.sql(),
                 update.parameters(),
-                isMysql ? emptyInMysql() : insert + nothing + replace,
+                isMysql ? emptyInMysql() : insert + nothing + upsert,
                 null,
                 copy(present),
-                without(omittable, absent).isEmpty() ? repeated(insert + " VALUES ", row, ", ", replace) : null);
+                without(omittable, absent).isEmpty() ? repeated(insert + " VALUES ", row, ", ", upsert) : null);
     }
 
     /** Lists all columns, because MySQL refuses an insert that omits a required column even if it has no row. */

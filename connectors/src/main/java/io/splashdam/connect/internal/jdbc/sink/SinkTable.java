@@ -265,7 +265,7 @@ public final class SinkTable {
     private RowChange deletion(SinkRecord record) throws BadRowException {
         if (layout.keys().isEmpty()) {
             throw new BadRowException("has no value, and a row can only be deleted if the sink has key.columns"
-                    + PipelineRemedies.inJava("JdbcSink.replacing"));
+                    + PipelineRemedies.inJava("JdbcSink.upserting"));
         }
         byte[] undone = Withdrawal.undoneValue(record.headers());
         @Nullable

@@ -212,8 +212,8 @@ final class TableDefinition {
         execute("CREATE TABLE " + tableName(sink, connection) + " (" + String.join(", ", parts) + ")");
         warnOfGuesses(0);
         if (keys.isEmpty()) {
-            listener.advise("Each record becomes a new row of " + sink.table() + "; to replace rows, set key.columns"
-                    + PipelineRemedies.inJava("JdbcSink.replacing") + " and drop the table");
+            listener.advise("Each record becomes a new row of " + sink.table() + "; to upsert rows, set key.columns"
+                    + PipelineRemedies.inJava("JdbcSink.upserting") + " and drop the table");
         }
     }
 

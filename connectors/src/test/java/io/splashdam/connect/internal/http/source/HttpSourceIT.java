@@ -298,7 +298,7 @@ class HttpSourceIT {
                 assertThat(pipeline.app().store("sums").get("s1")).isEqualTo(70L);
                 assertThat(hook.post("{\"shop\":\"s1\",\"cents\":7}"))
                         .startsWith("503 ")
-                        .contains("a run to the end");
+                        .contains("a bounded run");
             }
             try (var pipeline = revenue(shops, HttpSource.of("other"), 10).build(Embedded.on(log))) {
                 assertThat(pipeline.recalculate().parts()).isEmpty();

@@ -84,7 +84,7 @@ class KilledCopyIT {
                         "table",
                         "items",
                         JdbcSink.into(Database.at(url, "splashdam", ""), "items")
-                                .replacing("id"))
+                                .upserting("id"))
                 .set("sink.table.commit.max.bytes", 70_000)
                 .set("sink.table.errors.tolerance", "all")
                 .set("sink.table.errors.dead.letter.queue.topic.name", "letters")

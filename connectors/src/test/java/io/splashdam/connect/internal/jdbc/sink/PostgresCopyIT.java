@@ -66,7 +66,7 @@ class PostgresCopyIT {
     @BeforeEach
     void connect() throws Exception {
         connection = Postgres.shared().connect();
-        sink = JdbcSink.into(Postgres.shared().database(), "items").replacing("id");
+        sink = JdbcSink.into(Postgres.shared().database(), "items").upserting("id");
         Tables.execute(connection, "DROP SCHEMA public CASCADE", "CREATE SCHEMA public");
     }
 

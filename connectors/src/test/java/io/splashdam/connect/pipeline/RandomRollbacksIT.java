@@ -37,10 +37,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Stops and kills a pipeline in a backlog, runs a wrong version, and returns to a savepoint. Each seed has two returns.
+ * Stops and kills a pipeline in a backlog, runs a wrong version, and rolls back to a savepoint. Each seed has two rollbacks.
  * Files and a table must then equal a plain loop.
  */
-class RandomReturnsIT extends SavedStateFixture {
+class RandomRollbacksIT extends SavedStateFixture {
     private static final long HOUR_MS = 3_600_000;
 
     /** The key of each record. Its value is its index. */
@@ -77,7 +77,7 @@ class RandomReturnsIT extends SavedStateFixture {
             interrupt(true);
             returnTo("saved" + random.nextInt(round + 1));
             if (round == 1 && random.nextBoolean()) {
-                // The second savepoint can have records that the return to the first one has withdrawn.
+                // The second savepoint can have records that the rollback to the first one has withdrawn.
                 interrupt(false);
                 returnTo(name);
             }
@@ -105,7 +105,7 @@ class RandomReturnsIT extends SavedStateFixture {
                                         (key, value, sum) -> String.valueOf(Long.parseLong(sum) + amount(value)),
                                         Materialized.as("sums"))
                                 .toStream()
-                                .mapValues(RandomReturnsIT::total)
+                                .mapValues(RandomRollbacksIT::total)
                                 .to("totals"))
                 .topic("clean", partitions)
                 .topic("totals", partitions)
@@ -127,7 +127,7 @@ class RandomReturnsIT extends SavedStateFixture {
                         "table",
                         "totals",
                         JdbcSink.into(Database.at(url()), "totals")
-                                .replacing("id")
+                                .upserting("id")
                                 .creatingTable())
                 .set("sink.rows.commit.max.bytes", 2000)
                 .set("sink.updates.commit.max.bytes", 2000)

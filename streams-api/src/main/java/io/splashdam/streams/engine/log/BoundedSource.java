@@ -9,7 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Returns the records of a source up to an {@link InputLimit}, and the others when it is lifted. Used like that source. */
-class LimitedSource implements RecordSource {
+class BoundedSource implements RecordSource {
     private final RecordSource source;
     private final InputLimit limit;
 
@@ -18,7 +18,7 @@ class LimitedSource implements RecordSource {
 
     private Set<TopicPartition> paused = Set.of();
 
-    LimitedSource(RecordSource source, InputLimit limit) {
+    BoundedSource(RecordSource source, InputLimit limit) {
         this.source = source;
         this.limit = limit;
     }
@@ -148,7 +148,7 @@ class LimitedSource implements RecordSource {
     }
 
     /** Does the same for a member of a group, which ignores the seeks and pauses of partitions that it has lost. */
-    static final class Member extends LimitedSource implements GroupMember {
+    static final class Member extends BoundedSource implements GroupMember {
         private final GroupMember member;
 
         Member(GroupMember member, InputLimit limit) {

@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  * by the thread that starts the pipeline.
  *
  * <pre>
- *   new LimitedRun ─► the pipeline opens, held ─► process ─► lift
+ *   new BoundedReplay ─► the pipeline opens, held ─► process ─► lift
  * </pre>
  */
-public final class LimitedRun {
+public final class BoundedReplay {
     private final PipelineInstance instance;
     private final PartGraph parts;
     private final List<PipelineApplication> applications;
@@ -36,7 +36,7 @@ public final class LimitedRun {
      * @param ends the end of each partition, by topic
      * @param heldMs the event time that windows must not pass, by topic
      */
-    public LimitedRun(
+    public BoundedReplay(
             PipelineInstance instance,
             Set<String> applicationIds,
             Map<String, List<Long>> ends,
@@ -66,7 +66,7 @@ public final class LimitedRun {
             Map<String, Long> heldMs)
             throws InterruptedException {
         try (PipelineInstance instance = stopped.with(started)) {
-            var limited = new LimitedRun(instance, applicationIds, ends, heldMs);
+            var limited = new BoundedReplay(instance, applicationIds, ends, heldMs);
             instance.leaveFailureToCaller();
             instance.startHeld(false);
             instance.awaitOpen();

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A table that a sink writes by replacing rows is right, or the run says that it may not be. */
-class ReplacedRowsIT extends SavedStateFixture {
+class UpsertedRowsIT extends SavedStateFixture {
     /** The price of an event is also its timestamp. */
     record Event(String item, long price) {}
 
@@ -59,7 +59,7 @@ class ReplacedRowsIT extends SavedStateFixture {
     void rowsFromTwoPartitionsFailTheRunUntilTheRemedyIsApplied() throws Exception {
         writeEvents(4, EVENTS);
 
-        assertThatThrownBy(() -> runToEnd(prices(events -> events)))
+        assertThatThrownBy(() -> runBounded(prices(events -> events)))
                 .isInstanceOfSatisfying(
                         PipelineException.class,
                         failure -> assertThat(failure.reason()).isEqualTo(PipelineException.Reason.INCOMPLETE))
@@ -71,7 +71,7 @@ class ReplacedRowsIT extends SavedStateFixture {
                         "selectKey(…).repartition()",
                         "recalculate()");
 
-        runToEnd(prices(ReplacedRowsIT::byItem).recalculateOnChange());
+        runBounded(prices(UpsertedRowsIT::byItem).recalculateOnChange());
         assertThat(rows("item, price from prices")).containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS));
     }
 
@@ -80,7 +80,7 @@ class ReplacedRowsIT extends SavedStateFixture {
     void aNewKeyWithoutARepartitioningFailsTheRunToo() {
         writeEvents(4, EVENTS);
 
-        assertThatThrownBy(() -> runToEnd(prices(events -> events.selectKey((id, event) -> event.item()))))
+        assertThatThrownBy(() -> runBounded(prices(events -> events.selectKey((id, event) -> event.item()))))
                 .hasMessageContainingAll("row item=item", "selectKey(…).repartition()");
     }
 
@@ -89,7 +89,7 @@ class ReplacedRowsIT extends SavedStateFixture {
         execute("create table prices (item text primary key, price integer)");
         writeEvents(4, EVENTS);
 
-        assertThatThrownBy(() -> runToEnd(events(events -> events).sink("out", table("prices"))))
+        assertThatThrownBy(() -> runBounded(events(events -> events).sink("out", table("prices"))))
                 .hasMessageContaining("row item=item");
     }
 
@@ -98,7 +98,7 @@ class ReplacedRowsIT extends SavedStateFixture {
         writeEvents(4, EVENTS);
         JdbcSink items = JdbcSink.into(Database.at(url()), "items", List.of("item"));
 
-        runToEnd(events(events -> events).sink("out", items.replacing("item").creatingTable()));
+        runBounded(events(events -> events).sink("out", items.upserting("item").creatingTable()));
 
         assertThat(rows("item from items")).hasSize(12);
     }
@@ -107,7 +107,7 @@ class ReplacedRowsIT extends SavedStateFixture {
     void onePartitionGivesTheRowsOfTheRemedy() throws Exception {
         writeEvents(1, EVENTS);
 
-        runToEnd(prices(ReplacedRowsIT::byItem));
+        runBounded(prices(UpsertedRowsIT::byItem));
 
         assertThat(rows("item, price from prices")).containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS));
     }
@@ -120,13 +120,13 @@ class ReplacedRowsIT extends SavedStateFixture {
         Collections.shuffle(shuffled, new Random(1));
         writeEvents(partitions, shuffled);
 
-        runToEnd(prices(events -> {
+        runBounded(prices(events -> {
                     byItem(events).to("last");
                     return events.groupBy((id, event) -> event.item())
                             .reduce((old, event) -> event.price() > old.price() ? event : old)
                             .toStream();
                 })
-                .sink("last", table("last").replacing("item").creatingTable()));
+                .sink("last", table("last").upserting("item").creatingTable()));
 
         assertThat(rows("item, price from prices")).containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS));
         assertThat(rows("item, price from last")).hasSize(12).isNotEqualTo(rows("item, price from prices"));
@@ -155,8 +155,8 @@ class ReplacedRowsIT extends SavedStateFixture {
         run(counts, "c", 12);
 
         // The sink finds the records of one key in its old and in its new partition.
-        PipelineSummary summary = runToEnd(
-                counts.sink("out", table("counts").replacing("start", "id").creatingTable()));
+        PipelineSummary summary = runBounded(
+                counts.sink("out", table("counts").upserting("start", "id").creatingTable()));
 
         assertThat(summary.connectors().get(0).records()).isEqualTo(4 * KEYS);
         assertThat(rows("start, id from counts")).hasSize(2 * KEYS);
@@ -165,20 +165,20 @@ class ReplacedRowsIT extends SavedStateFixture {
     /** The wrong version gives the records other keys, so the records of a row are in different partitions. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aReturnToASavepointIsNoConflict(boolean hasSinkSeenWrongVersion) throws Exception {
+    void aRollbackIsNoConflict(boolean hasSinkSeenWrongVersion) throws Exception {
         Function<String, PipelineBuilder> version = suffix -> pipeline(builder -> in(builder)
                         .map((key, value) -> KeyValue.pair(
                                 key + suffix, "{\"id\":\"%s\",\"text\":\"%s\"}".formatted(key, value + suffix)))
                         .to("out"))
                 .topic("out", 4)
-                .sink("out", table("texts").replacing("id").creatingTable());
+                .sink("out", table("texts").upserting("id").creatingTable());
         run(version.apply(""), "a", 1);
         call(version.apply(""), pipeline -> pipeline.savepoint(temp.resolve("saved")));
         PipelineBuilder wrong = version.apply("-wrong");
         run(hasSinkSeenWrongVersion ? wrong : wrong.withoutConnectors(), "b", 2);
         call(version.apply(""), pipeline -> pipeline.rollback(temp.resolve("saved")));
 
-        runToEnd(version.apply("-repaired"));
+        runBounded(version.apply("-repaired"));
 
         assertThat(rows("text from texts")).hasSize(KEYS).containsOnly("b-repaired");
     }
@@ -190,7 +190,7 @@ class ReplacedRowsIT extends SavedStateFixture {
         PipelineBuilder ranking = Pipeline.builder("p")
                 .application(
                         "a",
-                        builder -> builder.withTypes(ReplacedRowsIT.class)
+                        builder -> builder.withTypes(UpsertedRowsIT.class)
                                 .table("players", Consumed.of(Player.class))
                                 .top(3, (name, player) -> player.league(), Comparator.comparing(Player::points))
                                 .toRows((league, best) -> best.stream()
@@ -203,7 +203,7 @@ class ReplacedRowsIT extends SavedStateFixture {
                 .set("state.dir", temp.resolve("state"))
                 .sink(
                         "best",
-                        table("best").replacingByRecordKey("league", "place").creatingTable());
+                        table("best").upsertingByRecordKey("league", "place").creatingTable());
         String query = "* from (select league, row_number() over (partition by league order by points desc, name)"
                 + " as place, name, points from players) where place <= 3";
         Random random = new Random(1);
@@ -242,7 +242,7 @@ class ReplacedRowsIT extends SavedStateFixture {
         });
         run(version.apply(false), "a,b", 1);
 
-        runToEnd(version.apply(true));
+        runBounded(version.apply(true));
         assertThat(TopicReader.latest(broker, "out", TEXT, TEXT)).hasSize(2 * KEYS);
 
         run(version.apply(true), "b", 2);
@@ -274,7 +274,7 @@ class ReplacedRowsIT extends SavedStateFixture {
     }
 
     private PipelineBuilder prices(UnaryOperator<KStream<String, Event>> steps) {
-        return events(steps).sink("out", table("prices").replacing("item").creatingTable());
+        return events(steps).sink("out", table("prices").upserting("item").creatingTable());
     }
 
     private PipelineBuilder events(UnaryOperator<KStream<String, Event>> steps) {
@@ -304,7 +304,7 @@ class ReplacedRowsIT extends SavedStateFixture {
         return List.copyOf(rows.values());
     }
 
-    private PipelineSummary runToEnd(PipelineBuilder definition) throws InterruptedException {
+    private PipelineSummary runBounded(PipelineBuilder definition) throws InterruptedException {
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
             return pipeline.run(new RunOptions().closeWindows());
         }
