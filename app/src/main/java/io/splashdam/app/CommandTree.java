@@ -118,7 +118,7 @@ final class CommandTree {
         commands.put(
                 "perf",
                 terminal -> PerfCommand.of(terminal, new Installer(terminal.err())::jars)
-                        .addSubcommand("pipeline", FileCommands.load(terminal)));
+                        .addSubcommand("pipeline", FileCommands.benchmark(terminal)));
         commands.put("completion", terminal -> new CompletionCommand(terminal, () -> of(terminal, "")));
         return commands;
     }

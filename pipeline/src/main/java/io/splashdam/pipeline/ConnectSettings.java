@@ -49,7 +49,7 @@ public record ConnectSettings(
     private static final long COMMIT_BYTES = 1 << 20;
 
     /** A source has two buffers of this size, and a pipeline may have many sources. */
-    private static final long LOAD_COMMIT_BYTES =
+    private static final long SNAPSHOT_COMMIT_BYTES =
             Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 128);
 
     /** The names of all settings except those that begin with {@code topic.config.}. */
@@ -94,10 +94,10 @@ public record ConnectSettings(
     /**
      * Returns {@code commit.max.bytes}. The default is 1 MiB, and up to 16 MiB while a source copies existing data.
      *
-     * @param isLoad true if such a source asks
+     * @param isInSnapshot true if such a source asks
      */
-    public long commitBytes(boolean isLoad) {
-        return maxCommitBytes > 0 ? maxCommitBytes : Math.max(COMMIT_BYTES, isLoad ? LOAD_COMMIT_BYTES : 0);
+    public long commitBytes(boolean isInSnapshot) {
+        return maxCommitBytes > 0 ? maxCommitBytes : Math.max(COMMIT_BYTES, isInSnapshot ? SNAPSHOT_COMMIT_BYTES : 0);
     }
 
     /** Returns the settings of the dead letter topic. It is never compacted, because dead letters may have no key. */

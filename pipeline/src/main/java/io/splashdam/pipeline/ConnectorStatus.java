@@ -3,7 +3,7 @@ package io.splashdam.pipeline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a snapshot of a connector's state and counters. {@link #toString} returns it as one line.
+ * Holds a connector's state and counters at one moment. {@link #toString} returns it as one line.
  *
  * @param isSource true for a source, false for a sink
  * @param records the number of records committed since the start

@@ -73,7 +73,7 @@ public final class Pipeline implements AutoCloseable {
      *
      * @throws PipelineException if the file cannot be read
      */
-    public static PipelineBuilder load(Path file) {
+    public static PipelineBuilder read(Path file) {
         return new PipelineBuilder(PipelineFile.read(file));
     }
 

@@ -60,8 +60,8 @@ class ArchitectureTest {
             "plan.StartFailure",
             // Formats that one side writes and the other side reads.
             "log.InputHistory",
-            "log.LoadLog",
-            "log.LoadState",
+            "log.SnapshotLog",
+            "log.SnapshotState",
             "log.ResetState",
             "source.LineHeader",
             "order.SnapshotHeader",

@@ -336,7 +336,7 @@ public class StreamsBuilder {
         Object chosen = settings == null ? null : settings.get(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG);
         topology.optimize(chosen == null ? Set.of() : StreamsConfig.verifyTopologyOptimizationConfigs((String) chosen));
         if (topology.requiresExplicitNames()) {
-            GeneratedNames.expectNone(topology.processors().snapshot());
+            GeneratedNames.expectNone(topology.processors().immutableCopy());
         }
         return topology;
     }

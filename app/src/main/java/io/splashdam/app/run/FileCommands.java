@@ -1,7 +1,7 @@
 package io.splashdam.app.run;
 
 import io.splashdam.pipeline.internal.command.AcceptCommand;
-import io.splashdam.pipeline.internal.command.LoadCommand;
+import io.splashdam.pipeline.internal.command.BenchmarkCommand;
 import io.splashdam.pipeline.internal.command.MoveCommand;
 import io.splashdam.pipeline.internal.command.PlanCommand;
 import io.splashdam.pipeline.internal.command.PrintCommand;
@@ -39,7 +39,7 @@ public final class FileCommands {
     }
 
     /** Returns the command {@code perf pipeline}. */
-    public static Object load(Terminal terminal) {
-        return new LoadCommand(terminal, new FileOrigin());
+    public static Object benchmark(Terminal terminal) {
+        return new BenchmarkCommand(terminal, new FileOrigin());
     }
 }

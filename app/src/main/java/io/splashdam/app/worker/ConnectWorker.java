@@ -74,9 +74,9 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
     }
 
     /** Begins {@link PluginWorker#start}. */
-    public CompletableFuture<Boolean> start(PluginWorker.Load load) {
+    public CompletableFuture<Boolean> start(PluginWorker.Snapshot snapshot) {
         return call(() -> {
-            worker.start(load);
+            worker.start(snapshot);
             return true;
         });
     }
@@ -103,7 +103,7 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
      * @throws CommandFailure if the worker fails first
      */
     public void serve(PrintStream out, CompletableFuture<?> stopped) {
-        var unused = open().thenCompose(url -> start(PluginWorker.Load.NONE).thenRun(() -> {
+        var unused = open().thenCompose(url -> start(PluginWorker.Snapshot.NONE).thenRun(() -> {
             out.println("running connect=" + url + " ms="
                     + ManagementFactory.getRuntimeMXBean().getUptime());
             out.flush();

@@ -61,10 +61,10 @@ public final class PipelinePlugins implements PluginRunner {
     }
 
     @Override
-    public CompletableFuture<?> start(PluginWorker.Load load) {
+    public CompletableFuture<?> start(PluginWorker.Snapshot snapshot) {
         Objects.requireNonNull(others).sites().forEach(worker().shown()::showOn);
         stopPushing = others.pushReports(worker().shown()::pushed);
-        return worker().start(load);
+        return worker().start(snapshot);
     }
 
     @Override

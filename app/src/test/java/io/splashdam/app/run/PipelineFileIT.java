@@ -165,7 +165,7 @@ class PipelineFileIT {
     }
 
     @Test
-    void backfillLoadsASnapshotThroughTwoApplications() throws IOException {
+    void backfillPassesHistoryThroughTwoApplications() throws IOException {
         List<String> rows = appendSnapshot();
         String file = TestPipelines.file(temp, "a>minutes:raw:per.minute", "b>hours:per.minute:result");
 

@@ -145,7 +145,7 @@ class RunOptionsTest {
         assertThat(run.exitCode()).isEqualTo(exitCode);
     }
 
-    /** Returns the settings with which the command would load the pipeline. */
+    /** Returns the settings with which the command would build the pipeline. */
     private static PipelineSettings parse(String... arguments) {
         var parsed = new AtomicReference<PipelineSettings>();
         var command = new RunCommand(Terminal.system(), new FileOrigin() {

@@ -38,7 +38,7 @@ class SharedPipelineIT {
         Path file = Path.of(TestPipelines.file(temp, "sink.out.topics=raw", "consumer.heartbeat.interval.ms=50"));
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"), BROKER)) {
             String bootstrap = splashdam.listen(0);
-            Supplier<Pipeline> instance = () -> Pipeline.load(file).build(LogConnection.to(bootstrap, Map.of()));
+            Supplier<Pipeline> instance = () -> Pipeline.read(file).build(LogConnection.to(bootstrap, Map.of()));
             try (Pipeline second = instance.get()) {
                 try (Pipeline first = instance.get()) {
                     first.serve();

@@ -150,11 +150,11 @@ class ForeignFilesTest extends DataFilesFixture {
     }
 
     @Test
-    void aServiceReadsTheLastLineOfASettledFileWithinItsLoad() throws IOException {
+    void aServiceReadsTheLastLineOfASettledFileWithinItsSnapshot() throws IOException {
         write("a", "one\ntwo");
         try (Polled source = TestSource.of(files("a")).open(Map.of())) {
             assertThat(follow(source, 4000)).containsExactly("one");
-            assertThat(source.poll(out, 1 << 20)).as("the load is open").isTrue();
+            assertThat(source.poll(out, 1 << 20)).as("the snapshot is open").isTrue();
             assertThat(follow(source, 20_000)).containsExactly("two");
             assertThat(source.poll(out, 1 << 20)).isFalse();
             append("a", "\nthree");

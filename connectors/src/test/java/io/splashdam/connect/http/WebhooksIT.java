@@ -54,7 +54,7 @@ class WebhooksIT {
         List<String> lines = new ArrayList<>(
                 List.of("application.id=shop", "source.orders.type=http", "source.orders.topic=orders"));
         Arrays.stream(settings).forEach(setting -> lines.add("source.orders." + setting));
-        Pipeline pipeline = Pipeline.load(Files.write(directory.resolve("shop.properties"), lines))
+        Pipeline pipeline = Pipeline.read(Files.write(directory.resolve("shop.properties"), lines))
                 .build(Embedded.on(log));
         pipeline.serve();
         return pipeline;

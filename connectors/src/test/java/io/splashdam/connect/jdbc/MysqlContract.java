@@ -198,7 +198,7 @@ abstract class MysqlContract {
     }
 
     @Test
-    void theRowsBehindAGapBelongToTheFirstLoad() throws Exception {
+    void theRowsBehindAGapBelongToTheFirstSnapshot() throws Exception {
         sql("CREATE TABLE orders (id INT PRIMARY KEY)", "INSERT INTO orders VALUES (1), (3), (4)");
         CollectingOutput read = new CollectingOutput();
 

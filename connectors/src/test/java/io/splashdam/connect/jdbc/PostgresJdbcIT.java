@@ -145,7 +145,7 @@ class PostgresJdbcIT extends JdbcContract {
     }
 
     @Test
-    void theFirstLoadWaitsForAnOpenInsertButNotForLaterOnes() throws Exception {
+    void theFirstSnapshotWaitsForAnOpenInsertButNotForLaterOnes() throws Exception {
         try (Connection first = connect();
                 Connection second = connect()) {
             String insert = "INSERT INTO busy DEFAULT VALUES";
@@ -154,7 +154,7 @@ class PostgresJdbcIT extends JdbcContract {
             CollectingOutput read = new CollectingOutput();
             try (Polled source =
                     TestSource.of(JdbcSource.of(database(), "busy", "id")).open(read)) {
-                assertThat(source.poll(read, 1000)).as("the load is open").isTrue();
+                assertThat(source.poll(read, 1000)).as("the snapshot is open").isTrue();
 
                 Tables.execute(second, "BEGIN", insert);
                 Tables.execute(first, "COMMIT");

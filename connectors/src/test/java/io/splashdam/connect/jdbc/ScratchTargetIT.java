@@ -74,7 +74,7 @@ class ScratchTargetIT {
     }
 
     @Test
-    void aCopyThatRemainsAffectsNeitherTheRealSinkNorTheNextLoad() throws Exception {
+    void aCopyThatRemainsAffectsNeitherTheRealSinkNorTheNextBenchmark() throws Exception {
         JdbcSink real = JdbcSink.into(database, "totals").upserting("id").creatingTable();
         ReplacedTable.of(real).write("{'id':1,'n':11}");
         ReplacedTable.of(createScratch(real)).write("{'id':2,'n':22}", "{'id':3,'n':33}");
@@ -108,7 +108,7 @@ class ScratchTargetIT {
     }
 
     private JdbcSink createScratch(JdbcSink real) throws IOException {
-        ScratchTarget target = real.scratchTarget("app-out", Files.createTempDirectory(temp, "load"));
+        ScratchTarget target = real.scratchTarget("app-out", Files.createTempDirectory(temp, "benchmark"));
         target.create();
         return (JdbcSink) target.connector();
     }

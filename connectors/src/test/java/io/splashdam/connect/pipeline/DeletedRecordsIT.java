@@ -62,7 +62,7 @@ class DeletedRecordsIT extends SavedStateFixture {
     }
 
     @Test
-    void aFirstRunNoticesThatAllItsEventsWereDeletedWhileItLoadedRows() {
+    void aFirstRunNoticesThatAllItsEventsWereDeletedWhileItReadRows() {
         SourceConnector rows = context -> (output, maxBytes) -> {
             write("1", 1);
             deleteAll("in");

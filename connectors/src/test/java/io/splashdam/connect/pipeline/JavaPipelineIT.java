@@ -310,9 +310,9 @@ class JavaPipelineIT {
                         "source.orders.format=csv",
                         "source.orders.key=shop",
                         "source.orders.topic=orders"));
-        PipelineBuilder loaded = Pipeline.load(file).set("source.orders.path", temp.resolve("orders.csv"));
+        PipelineBuilder fromFile = Pipeline.read(file).set("source.orders.path", temp.resolve("orders.csv"));
 
-        try (Pipeline pipeline = complete(loaded).build(Embedded.on(splashdam))) {
+        try (Pipeline pipeline = complete(fromFile).build(Embedded.on(splashdam))) {
             assertThat(pipeline.run(new RunOptions().closeWindows())
                             .application("locate")
                             .read())

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events find the rows without event times that were known at their time, also in later runs and after a reset. */
-class RowTimesIT extends LoadFixture {
+class RowTimesIT extends SnapshotFixture {
     /** The events are older than the rows, and arrive first. */
     @ParameterizedTest
     @CsvSource({"table, topic", "global, file"})

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** Rows without event times pass windows on their way to a table. Their logical times make no record late. */
-class RowsBeforeWindowsIT extends LoadFixture {
+class RowsBeforeWindowsIT extends SnapshotFixture {
     /** The rows have the timestamps of today. They must not close the windows of a producer's older records. */
     @Test
     void rowsDoNotOvertakeAnotherInputOfTheirWindows() throws Exception {

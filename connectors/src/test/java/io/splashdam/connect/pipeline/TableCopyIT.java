@@ -32,7 +32,7 @@ class TableCopyIT {
     void load() throws Exception {
         String page = Files.readString(Path.of("../docs/reference/connectors.md"));
         String example = page.substring(page.indexOf("database.shop.url"));
-        pipeline = Pipeline.load(Files.writeString(
+        pipeline = Pipeline.read(Files.writeString(
                         temp.resolve("copy.properties"), example.substring(0, example.indexOf("```"))))
                 .set("database.shop.url", "jdbc:sqlite:" + temp.resolve("shop.db"))
                 .set("database.shop.password", "")

@@ -119,7 +119,7 @@ class UnsortedFilesIT {
         "REVERSED, 4, FORWARDED",
         "REVERSED, 4, TIMED_LATER"
     })
-    void countsALoadOfManyTransactions(Layout layout, int partitions, Results results) throws Exception {
+    void countsASnapshotOfManyTransactions(Layout layout, int partitions, Results results) throws Exception {
         drop(layout, ORDERS);
 
         expectAllAtEnd(
@@ -224,7 +224,7 @@ class UnsortedFilesIT {
         }
     }
 
-    /** A program flushes its buffer of 8 KiB, and the source reads each piece before the next one. No piece is a load. */
+    /** A program flushes its buffer of 8 KiB, and the source reads each piece before the next one. No piece is a snapshot. */
     @Test
     void serviceCountsAnAdditionThatArrivesInPieces() throws Exception {
         Path file = Files.writeString(directory.resolve("orders.csv"), HEADER);
@@ -246,7 +246,7 @@ class UnsortedFilesIT {
 
     /** Both additions are sorted. The second one is in the topic in time, but the application reaches it only after the wait. */
     @Test
-    void slowServiceCountsALoadThatArrivesBehindAnother() throws Exception {
+    void slowServiceCountsASnapshotThatArrivesBehindAnother() throws Exception {
         Path file = Files.writeString(directory.resolve("orders.csv"), HEADER);
         // The first addition is much more than the application fetches ahead.
         String addition = text(lines(Layout.FILE_FOR_EACH_SHOP, 60_000));
@@ -293,9 +293,9 @@ class UnsortedFilesIT {
                 .until(() -> pipeline.status("orders").records() == count);
     }
 
-    /** The process that has begun the load stops, and the other one continues it. Both have tasks. */
+    /** The process that has begun the snapshot stops, and the other one continues it. Both have tasks. */
     @Test
-    void secondProcessWaitsForTheLoadOfTheFirst() throws Exception {
+    void secondProcessWaitsForTheSnapshotOfTheFirst() throws Exception {
         var isStalled = new AtomicBoolean();
         var stalling = untilCommit(inbox(directory), commits -> {
             isStalled.set(commits >= 3);
@@ -324,7 +324,7 @@ class UnsortedFilesIT {
     }
 
     @Test
-    void loadContinuesAfterAKill() throws Exception {
+    void snapshotContinuesAfterAKill() throws Exception {
         drop(Layout.REVERSED, ORDERS);
         List<String> command = JavaCommand.of(Killed.class);
         command.add(directory.toString());

@@ -156,7 +156,7 @@ class HistoryIT extends ShopFixture {
     /** With the time of the wall clock, the rows would let a replay read all later orders partition by partition. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void rowsOfAMirrorThatIsReadAgainKeepTheTimeOfAFirstLoad(boolean hasProducer) throws Exception {
+    void rowsOfAMirrorThatIsReadAgainKeepTheTimeOfAFirstSnapshot(boolean hasProducer) throws Exception {
         exportDays(0, 1);
         run(program(SHOP));
         if (hasProducer) {

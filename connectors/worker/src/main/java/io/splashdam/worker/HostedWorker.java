@@ -75,9 +75,9 @@ public final class HostedWorker implements PluginWorker {
     }
 
     @Override
-    public void start(Load load) throws ExecutionException, InterruptedException {
+    public void start(Snapshot snapshot) throws ExecutionException, InterruptedException {
         Parts open = Objects.requireNonNull(parts);
-        InitialRows.marks = load.marks();
+        InitialRows.marks = snapshot.marks();
         open.declared.store();
         open.herder.plugins().compareAndSwapWithDelegatingLoader();
         started.push(open.herder::stop);
@@ -88,7 +88,7 @@ public final class HostedWorker implements PluginWorker {
         }
         started.push(open.monitor::stop);
         open.monitor.start();
-        open.monitor.awaitLoad(load, open.declared);
+        open.monitor.awaitSnapshot(snapshot, open.declared);
         InitialRows.marks = Map.of();
     }
 

@@ -81,14 +81,14 @@ final class Monitor implements AutoCloseable {
         return lags;
     }
 
-    void awaitLoad(PluginWorker.Load load, DeclaredConnectors declared)
+    void awaitSnapshot(PluginWorker.Snapshot snapshot, DeclaredConnectors declared)
             throws ExecutionException, InterruptedException {
         declared(true).forEach(source -> running.add(new SourceEnd(source, herder, sinks, declared, nowMs())));
-        List<SourceEnd> loading = new ArrayList<>(load.marks().isEmpty() ? List.of() : running);
-        while (!loading.isEmpty()) {
-            for (SourceEnd source : List.copyOf(loading)) {
-                if (source.hasLoaded(load, nowMs())) {
-                    loading.remove(source);
+        List<SourceEnd> unfinished = new ArrayList<>(snapshot.marks().isEmpty() ? List.of() : running);
+        while (!unfinished.isEmpty()) {
+            for (SourceEnd source : List.copyOf(unfinished)) {
+                if (source.hasFinishedSnapshot(snapshot, nowMs())) {
+                    unfinished.remove(source);
                 }
             }
             Thread.sleep(DRAIN_CHECK_MS);

@@ -41,15 +41,16 @@ final class SourceEnd {
     }
 
     /** Returns true if the start of the pipeline need not wait for this source any longer. */
-    boolean hasLoaded(PluginWorker.Load load, long nowMs) throws ExecutionException, InterruptedException {
+    boolean hasFinishedSnapshot(PluginWorker.Snapshot snapshot, long nowMs)
+            throws ExecutionException, InterruptedException {
         List<String> awaited =
-                source.topics().stream().filter(load.marks()::containsKey).toList();
+                source.topics().stream().filter(snapshot.marks()::containsKey).toList();
         TargetState state = herder.configs().targetState(source.connector());
         if (awaited.isEmpty() || state == TargetState.PAUSED || state == TargetState.STOPPED) {
             return true;
         }
-        boolean isFirst = load.first().containsAll(awaited);
-        if (!isFirst && !load.isEnding()) {
+        boolean isFirst = snapshot.first().containsAll(awaited);
+        if (!isFirst && !snapshot.isEnding()) {
             // A service that restarts has only some changes to copy.
             return quietMs(awaited, nowMs) >= source.quietMs() / MAX_QUIET_TIMES || nowMs - startMs >= source.quietMs();
         }
@@ -66,7 +67,7 @@ final class SourceEnd {
                 return offsets.stream().noneMatch(SourceEnd::isInSnapshot);
             }
         }
-        if (nowMs - startMs < MAX_QUIET_TIMES * source.quietMs() || load.isEnding()) {
+        if (nowMs - startMs < MAX_QUIET_TIMES * source.quietMs() || snapshot.isEnding()) {
             warn("start", nowMs);
             return false;
         }

@@ -13,7 +13,7 @@ public interface Source extends AutoCloseable {
      * Passes the next records, and the source offsets that follow them, to {@code output}. Returns soon if there are no
      * new records.
      *
-     * <p>The first poll begins a {@linkplain SourceOutput#beginLoad load}, and so does each poll after one that has returned true.
+     * <p>The first poll begins a {@linkplain SourceOutput#beginSnapshot snapshot}, and so does each poll after one that has returned true.
      * A run ends the source with the first poll that returns false. A service continues to poll it.
      *
      * @param maxBytes the approximate maximum size of the records of this call

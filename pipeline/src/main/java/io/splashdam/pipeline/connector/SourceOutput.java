@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface SourceOutput {
     /**
-     * Declares that the next records are a <em>load</em>: existing data that the source has found at once, such as the
-     * files of a listing or a snapshot of a table. Windows wait for the end of a load, so its records may have any
-     * order. The load ends with the first {@linkplain Source#poll poll} that returns false. Only a source that
-     * finds a further load within a poll has to call this method. During a load, it has no effect.
+     * Declares that the next records are a <em>snapshot</em>: existing data that the source has found at once, such as the
+     * files of a listing or the rows of a table. Windows wait for the end of a snapshot, so its records may have any
+     * order. The snapshot ends with the first {@linkplain Source#poll poll} that returns false. Only a source that
+     * finds a further snapshot within a poll has to call this method. During a snapshot, it has no effect.
      */
-    default void beginLoad() {}
+    default void beginSnapshot() {}
 
     /** Adds a record to the next commit. If the topic refuses the record, {@code errors.tolerance} applies. */
     default void add(String sourcePartition, SourceRecord record) {

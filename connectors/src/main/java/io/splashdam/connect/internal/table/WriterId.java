@@ -79,8 +79,8 @@ public final class WriterId {
         }
 
         @Override
-        public void beginLoad() {
-            target.beginLoad();
+        public void beginSnapshot() {
+            target.beginSnapshot();
         }
 
         @Override

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the sources of a load test, which leave their input as it is. */
+/** Creates the sources of a benchmark, which leave their input as it is. */
 final class ReadOnlySources {
     private ReadOnlySources() {}
 

@@ -22,7 +22,7 @@ final class Inputs {
     private static final Map<String, String> OF_GENERATORS = Map.of("poll.interval.ms", "2");
 
     private final PartGraph graph;
-    private final LoadRequest request;
+    private final BenchmarkRequest request;
     private final List<ConnectorDefinition> sources = new ArrayList<>();
     private final List<Generator> generators = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -42,7 +42,7 @@ final class Inputs {
     }
 
     /** Reads the samples, or throws an {@link IllegalArgumentException} if the request does not fit the pipeline. */
-    Inputs(PartGraph graph, LoadRequest request) {
+    Inputs(PartGraph graph, BenchmarkRequest request) {
         this.graph = graph;
         this.request = request;
         List<Input> inputs = inputs();

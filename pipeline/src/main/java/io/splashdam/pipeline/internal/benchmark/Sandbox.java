@@ -28,21 +28,21 @@ public final class Sandbox {
     private static final String REGISTRY = "schemas.listener";
 
     private final PipelineDefinition real;
-    private final LoadRequest request;
+    private final BenchmarkRequest request;
     private final Path directory;
-    private final LoadSinks sinks;
+    private final BenchmarkSinks sinks;
     private final Inputs inputs;
 
     /**
      * Reads the samples, or throws an {@link IllegalArgumentException} if the request does not fit the pipeline.
      *
-     * @param directory the temporary directory of the load
+     * @param directory the temporary directory of the benchmark
      */
-    public Sandbox(PipelineDefinition real, LoadRequest request, Path directory) {
+    public Sandbox(PipelineDefinition real, BenchmarkRequest request, Path directory) {
         this.real = real;
         this.request = request;
         this.directory = directory;
-        this.sinks = new LoadSinks(real, request.includedSinks(), directory.resolve("targets"));
+        this.sinks = new BenchmarkSinks(real, request.includedSinks(), directory.resolve("targets"));
         this.inputs = new Inputs(real.graph(), request);
     }
 
@@ -54,7 +54,7 @@ public final class Sandbox {
         return notes;
     }
 
-    public LoadSinks sinks() {
+    public BenchmarkSinks sinks() {
         return sinks;
     }
 
@@ -114,7 +114,7 @@ public final class Sandbox {
                         .anyMatch(app -> app.config().originals().containsKey(RegistryClient.URL));
     }
 
-    LoadRequest request() {
+    BenchmarkRequest request() {
         return request;
     }
 

@@ -2,10 +2,10 @@
  * Measures how much load a user's pipeline can take, without touching its data or its targets (ADR 194).
  *
  * <pre>
- *   Sample ─► Multiplier ─► Generator ─► the applications ─► LoadSinks           together the Sandbox
+ *   Sample ─► Multiplier ─► Generator ─► the applications ─► BenchmarkSinks           together the Sandbox
  *                              ▲                │ committed offsets
  *                            Phase              ▼
- *           RateSearch ◄─► LoadDriver ◄─── Frontier ─► Observation, Usage ─► Trial ─► LoadResult
+ *           RateSearch ◄─► BenchmarkDriver ◄─── Frontier ─► Observation, Usage ─► Trial ─► BenchmarkResult
  * </pre>
  *
  * Each generator runs on the thread of its source. Everything else belongs to the thread of the command.

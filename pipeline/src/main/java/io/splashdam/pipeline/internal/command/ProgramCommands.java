@@ -58,7 +58,7 @@ public final class ProgramCommands {
                         new RescaleCommand(terminal, program),
                         new MoveCommand(terminal, program))
                 .forEach(root::addSubcommand);
-        root.addSubcommand("perf", new LoadCommand(terminal, program));
+        root.addSubcommand("perf", new BenchmarkCommand(terminal, program));
         CommandShell.configure(root, terminal);
 
         List<String> words = new ArrayList<>(List.of(args));

@@ -21,7 +21,7 @@ public final class RunCommand extends BatchCommand {
     @Option(
             names = "--backfill",
             description =
-                    "Close no window before all input has been read. Use it while a producer loads unsorted history.")
+                    "Close no window before all input has been read. Use it while a producer writes unsorted history.")
     private boolean isBackfill;
 
     @Mixin

@@ -64,7 +64,7 @@ public final class PipelineFile {
      * @throws PipelineException if the file cannot be read
      */
     public static Map<String, String> read(Path file) {
-        Map<String, String> read = load(file);
+        Map<String, String> read = readKeys(file);
         String name = String.valueOf(file.getFileName());
         read.putIfAbsent("application.id", name.contains(".") ? name.substring(0, name.lastIndexOf('.')) : name);
         return read;
@@ -72,7 +72,7 @@ public final class PipelineFile {
 
     /** Reads the address and the security settings in the file of a Kafka client. */
     private static Map<String, String> readClient(Path file) {
-        Map<String, String> read = load(file);
+        Map<String, String> read = readKeys(file);
         String bootstrap = read.get("bootstrap.servers");
         read.keySet().removeIf(key -> !key.matches("(security|sasl|ssl)\\..*"));
         if (bootstrap != null) {
@@ -81,7 +81,7 @@ public final class PipelineFile {
         return read;
     }
 
-    private static Map<String, String> load(Path file) {
+    private static Map<String, String> readKeys(Path file) {
         Map<String, String> read = new TreeMap<>();
         // Properties.load passes each line to put().
         @SuppressWarnings("serial")

@@ -5,12 +5,12 @@ import static io.splashdam.pipeline.internal.lifecycle.RunState.CHECKING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.CLOSED;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.CREATED;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.FINISHED;
-import static io.splashdam.pipeline.internal.lifecycle.RunState.LOADING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.OPENING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.PROCESSING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.PUBLISHING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.REPLAYING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.SERVING;
+import static io.splashdam.pipeline.internal.lifecycle.RunState.SNAPSHOTTING;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -204,7 +204,7 @@ public final class PipelineRun implements AutoCloseable {
             case CHECKING -> check();
             case OPENING -> open();
             case REPLAYING -> replay();
-            case LOADING -> load();
+            case SNAPSHOTTING -> awaitSnapshots();
             case CATCHING_UP -> catchUp();
             case PROCESSING -> process();
             case PUBLISHING -> publish();
@@ -237,16 +237,16 @@ public final class PipelineRun implements AutoCloseable {
             // Clients cannot wait for the end of a replay.
             instance.connectors().hold().releaseReceivers();
         }
-        return checks.start().hasReplay() ? REPLAYING : LOADING;
+        return checks.start().hasReplay() ? REPLAYING : SNAPSHOTTING;
     }
 
     private RunState replay() throws InterruptedException {
         checks.replay(isService);
-        return LOADING;
+        return SNAPSHOTTING;
     }
 
-    private RunState load() throws InterruptedException {
-        instance.loadAndRelease(isService);
+    private RunState awaitSnapshots() throws InterruptedException {
+        instance.awaitSnapshotsAndRelease(isService);
         if (!isService) {
             return PROCESSING;
         }

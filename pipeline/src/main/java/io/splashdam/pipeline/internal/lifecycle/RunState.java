@@ -6,9 +6,9 @@ import java.util.Set;
  * Lists the states of a {@link PipelineRun}, and the transitions between them. Each state can also be followed by {@link #CLOSED}.
  *
  * <pre>
- *   CREATED ─► CHECKING ─► OPENING ─► (REPLAYING) ─► LOADING ─ serve ─► (CATCHING_UP) ─► SERVING
- *                 ▲                                     │ run
- *                 └── once, if records were late ── PROCESSING ─► (PUBLISHING) ─► FINISHED
+ *   CREATED ─► CHECKING ─► OPENING ─► (REPLAYING) ─► SNAPSHOTTING ─ serve ─► (CATCHING_UP) ─► SERVING
+ *                 ▲                                          │ run
+ *                 └── once, if records were late ─────── PROCESSING ─► (PUBLISHING) ─► FINISHED
  * </pre>
  */
 enum RunState {
@@ -20,8 +20,8 @@ enum RunState {
     OPENING,
     /** After a recalculation, the applications process the input whose results must not be sent again. */
     REPLAYING,
-    /** The applications wait while the sources copy the existing data that has to come first. */
-    LOADING,
+    /** The applications wait while the sources copy the snapshots that have to come first. */
+    SNAPSHOTTING,
     /** After a recalculation, a service processes the existing input, and then lets its sinks replace their targets. */
     CATCHING_UP,
     /** The parts follow their input. */
@@ -43,9 +43,9 @@ enum RunState {
         return switch (this) {
             case CREATED -> Set.of(CHECKING);
             case CHECKING -> Set.of(OPENING);
-            case OPENING -> Set.of(REPLAYING, LOADING);
-            case REPLAYING -> Set.of(LOADING);
-            case LOADING -> Set.of(CATCHING_UP, SERVING, PROCESSING);
+            case OPENING -> Set.of(REPLAYING, SNAPSHOTTING);
+            case REPLAYING -> Set.of(SNAPSHOTTING);
+            case SNAPSHOTTING -> Set.of(CATCHING_UP, SERVING, PROCESSING);
             case CATCHING_UP -> Set.of(SERVING);
             case PROCESSING -> Set.of(CHECKING, PUBLISHING, FINISHED);
             case PUBLISHING -> Set.of(FINISHED);

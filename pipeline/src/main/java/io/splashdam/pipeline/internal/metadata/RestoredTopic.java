@@ -15,7 +15,7 @@ public record RestoredTopic(String name) {
     }
 
     /** Returns true if the topic with this id has been restored. */
-    public static boolean isIn(Metadata snapshot, String topicId) {
-        return snapshot.get(TYPE, topicId).isPresent();
+    public static boolean isIn(Metadata metadata, String topicId) {
+        return metadata.get(TYPE, topicId).isPresent();
     }
 }

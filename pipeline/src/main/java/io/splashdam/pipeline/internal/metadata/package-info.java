@@ -3,8 +3,8 @@
  * {@link io.splashdam.pipeline.internal.metadata.RecordType} beside its Java record, and knows nothing of keys, formats or the topic.
  *
  * <pre>
- *   sources, in their transactions ◄─► Snapshot ◄─► PipelineRecords ◄─► partition 0 ─► the engine follows the loads
- *   starts, commands and users     ◄─► Snapshot ◄─► PipelineRecords ◄─► partition 1
+ *   sources, in their transactions ◄─► Metadata ◄─► PipelineRecords ◄─► partition 0 ─► the engine follows the snapshots
+ *   starts, commands and users     ◄─► Metadata ◄─► PipelineRecords ◄─► partition 1
  * </pre>
  *
  * <p>The package has no threads.

@@ -33,10 +33,10 @@ public interface PluginWorker {
      * Describes the topics whose existing data a starting pipeline waits for.
      *
      * @param marks has each of these topics, with the headers that its records get meanwhile
-     * @param first the topics that are loaded for the first time
+     * @param first the topics that get their first snapshot
      */
-    record Load(Map<String, Map<String, byte[]>> marks, Set<String> first, boolean isEnding) {
-        public static final Load NONE = new Load(Map.of(), Set.of(), false);
+    record Snapshot(Map<String, Map<String, byte[]>> marks, Set<String> first, boolean isEnding) {
+        public static final Snapshot NONE = new Snapshot(Map.of(), Set.of(), false);
     }
 
     /** Called on the worker's threads. */
@@ -58,8 +58,8 @@ public interface PluginWorker {
      */
     String open(Context context) throws Exception;
 
-    /** Stores the declared connectors and joins the other workers. Returns when requests are served, and the load has ended. */
-    void start(Load load) throws Exception;
+    /** Stores the declared connectors and joins the other workers. Returns when requests are served, and the snapshot has ended. */
+    void start(Snapshot snapshot) throws Exception;
 
     /** Blocks until each declared source has been {@linkplain PluginDefinition#quietMs quiet}, and has been stopped. */
     void endSources() throws Exception;

@@ -1,6 +1,6 @@
 /**
  * Stores what the results of each source, application and sink come from (ADR 184). A start, a recalculation, a reset and a
- * return to a savepoint write these entries. The id of the log, which the targets of sinks record, is stored here too (ADR 214).
+ * rollback write these entries. The id of the log, which the targets of sinks record, is stored here too (ADR 214).
  * The classes keep no state.
  */
 @NullMarked

@@ -116,7 +116,7 @@ final class Obstacles {
                 .forEach(topic -> addTopic(topic, "it is part of a loop, whose first records would be lost"));
     }
 
-    /** A global table is loaded before the first event, so a replay cannot repeat the order of its changes. */
+    /** A global table is read before the first event, so a replay cannot repeat the order of its changes. */
     private void checkGlobalTable(String topic) {
         if (renewed.contains(topic) || review.canBeWrittenAgain(topic)) {
             return;

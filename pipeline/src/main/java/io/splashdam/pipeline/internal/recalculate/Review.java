@@ -82,12 +82,12 @@ final class Review {
         this.graph = request.graph();
         this.fingerprints = request.graph().parts().stream().collect(Collectors.toMap(Part::key, fingerprints::of));
         this.records = new PipelineRecords(cluster.logClient(), request.pipelineId());
-        Metadata snapshot = records.read();
-        this.stored = new TreeMap<>(snapshot.all(Provenance.TYPE));
-        this.replacing = snapshot.all(TargetReplacement.TYPE);
+        Metadata metadata = records.read();
+        this.stored = new TreeMap<>(metadata.all(Provenance.TYPE));
+        this.replacing = metadata.all(TargetReplacement.TYPE);
         this.entries = new TreeMap<>(stored);
         this.inputKinds = new InputKinds(definition().graph());
-        this.committed = SourceOffsets.committed(cluster.logClient(), snapshot, topicsBySource());
+        this.committed = SourceOffsets.committed(cluster.logClient(), metadata, topicsBySource());
         graph.parts().forEach(this::reviewInput);
         new Versions(this, stored, entries).compare();
     }
@@ -283,7 +283,7 @@ final class Review {
         return addChangedEntries(records.read());
     }
 
-    /** Does the same with another snapshot. A sink that has changed may have another target, which it must not replace. */
+    /** Does the same with other metadata. A sink that has changed may have another target, which it must not replace. */
     Metadata addChangedEntries(Metadata changes) {
         Map<String, Provenance> changed = new TreeMap<>(entries);
         changed.entrySet().removeAll(stored.entrySet());

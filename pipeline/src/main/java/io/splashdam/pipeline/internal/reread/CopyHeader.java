@@ -37,9 +37,11 @@ record CopyHeader(long formerOffset, boolean isReplaced) {
                 : null;
     }
 
-    /** Returns the headers of a record as its writer has made them. The load that it may name is over. */
+    /** Returns the headers of a record as its writer has made them. The snapshot that it may name is over. */
     static List<Header> remove(List<Header> headers) {
-        return of(headers) == null && !SnapshotHeader.namesLoad(headers) ? headers : headers.subList(1, headers.size());
+        return of(headers) == null && !SnapshotHeader.namesSnapshot(headers)
+                ? headers
+                : headers.subList(1, headers.size());
     }
 
     /** Returns the headers for the copy of a record. */

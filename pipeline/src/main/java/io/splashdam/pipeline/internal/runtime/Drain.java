@@ -7,7 +7,7 @@ import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.task.ConnectRunner;
-import io.splashdam.streams.engine.log.LoadLog;
+import io.splashdam.streams.engine.log.SnapshotLog;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
 import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
@@ -32,8 +32,8 @@ public final class Drain {
 
     /** Waits until the applications of a service have processed the input that existed at its start. Live input continues. */
     public void awaitExistingInput() throws InterruptedException {
-        LoadLog loads = new LoadLog(instance.logClient(), parts.id());
-        instance.await(() -> hasLoaded(loads));
+        SnapshotLog snapshots = new SnapshotLog(instance.logClient(), parts.id());
+        instance.await(() -> hasFinishedSnapshots(snapshots));
         // Records can return to an application from another one, so its turn can come several times.
         for (SubTopologyOrder.Reader reader : new SubTopologyOrder(instance.apps()).readers()) {
             Progress catchUp = instance.app(reader.group()).catchUp(Goal.PRESENT);
@@ -42,12 +42,12 @@ public final class Drain {
     }
 
     /** Returns true if the sources have copied the data that existed at their start, also in other processes. */
-    private boolean hasLoaded(LoadLog loads) {
-        loads.refresh();
+    private boolean hasFinishedSnapshots(SnapshotLog snapshots) {
+        snapshots.refresh();
         return connectors.status().stream()
                 .filter(ConnectorStatus::isSource)
                 .allMatch(source -> source.state() == ConnectorState.STANDBY
-                        ? !loads.isOpen(source.name())
+                        ? !snapshots.isOpen(source.name())
                         : connectors.hold().hasCopiedExistingInput(source.name()));
     }
 

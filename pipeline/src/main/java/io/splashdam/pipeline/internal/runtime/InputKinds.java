@@ -154,8 +154,8 @@ public final class InputKinds {
         return isCopied(topic) && !rows.contains(topic) && (getsEventTimes(topic) || isCopyOfLog(topic));
     }
 
-    /** Returns true if the readers of a topic process nothing while its source is within a load (ADR 177). */
-    boolean waitsForLoads(String topic) {
+    /** Returns true if the readers of a topic process nothing while its source is within a snapshot (ADR 177). */
+    boolean waitsForSnapshots(String topic) {
         return paths.passesWindows(topic) || paths.passesVersionedTable(topic);
     }
 
@@ -250,7 +250,7 @@ public final class InputKinds {
 
     /** Returns true if the rows of a topic neither look up rows nor pass windows. */
     boolean onlyFillsTables(String topic) {
-        return paths.isOnlyTable(topic) || !(paths.passesJoin(topic) || waitsForLoads(topic));
+        return paths.isOnlyTable(topic) || !(paths.passesJoin(topic) || waitsForSnapshots(topic));
     }
 
     /** Returns true if a topic reaches a join through a topic between applications. The positions there outlast a replay of the join. */

@@ -45,7 +45,7 @@ final class KeptInput {
      * @param settings the values that the pipeline has given to it
      * @param sinceMs the time from which its growth is measured
      * @param sinceBytes its size at that time, or -1 if that is unknown. The first start that finds records replaces a 0, so
-     *     that the first load does not count as growth
+     *     that the first snapshot does not count as growth
      */
     record Created(Map<String, String> settings, long sinceMs, long sinceBytes) {}
 

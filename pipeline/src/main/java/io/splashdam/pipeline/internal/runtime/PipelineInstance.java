@@ -281,14 +281,14 @@ public final class PipelineInstance implements AutoCloseable {
     }
 
     /** Lets the sources copy the existing data that has to come first, and then lets all records flow. */
-    public void loadAndRelease(boolean isService) throws InterruptedException {
+    public void awaitSnapshotsAndRelease(boolean isService) throws InterruptedException {
         boolean mayGetLateRecords = isService && hasLateSources();
         new StartOrder(this, !isService, apps).run();
         release();
         if (isService) {
             plugins.beginService();
         }
-        plugins.start(PluginWorker.Load.NONE);
+        plugins.start(PluginWorker.Snapshot.NONE);
         flowingFromNs = System.nanoTime() + (mayGetLateRecords ? LATE_SOURCES_NS : 0);
     }
 
@@ -307,7 +307,7 @@ public final class PipelineInstance implements AutoCloseable {
 
     // ---------------------------------------------------------------- waits
 
-    /** Waits without a limit, because a restore or a load can take long. */
+    /** Waits without a limit, because a restore or a snapshot can take long. */
     public void await(Condition condition) throws InterruptedException {
         boolean unused = await(condition, ChronoUnit.FOREVER.getDuration());
     }

@@ -27,7 +27,7 @@ public interface PluginRunner {
             Consumer<PipelineException> onFailure);
 
     /** Begins {@link PluginWorker#start}. */
-    CompletableFuture<?> start(PluginWorker.Load load);
+    CompletableFuture<?> start(PluginWorker.Snapshot snapshot);
 
     /** Lets later failures of plugins stop only themselves, as in Kafka Connect. */
     void beginService();

@@ -60,11 +60,11 @@ final class Plugins implements AutoCloseable {
         return address;
     }
 
-    /** Starts all plugins, unless that has been done, and waits for their load. */
-    void start(PluginWorker.Load load) throws InterruptedException {
+    /** Starts all plugins, unless that has been done, and waits for their snapshot. */
+    void start(PluginWorker.Snapshot snapshot) throws InterruptedException {
         if (!isStarted) {
             isStarted = true;
-            await(opened -> opened.start(load));
+            await(opened -> opened.start(snapshot));
         }
     }
 

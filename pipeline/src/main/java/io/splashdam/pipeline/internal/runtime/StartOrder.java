@@ -8,8 +8,8 @@ import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.plugin.PluginWorker;
 import io.splashdam.pipeline.internal.task.ConnectorHold;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
-import io.splashdam.streams.engine.log.LoadLog;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.SnapshotLog;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +60,7 @@ final class StartOrder {
 
     /** Blocks until the pipeline can be {@linkplain PipelineInstance#release released}. */
     void run() throws InterruptedException {
-        endLoadsOfRemovedSources();
+        endSnapshotsOfRemovedSources();
         Set<String> incomplete = incompleteTopics();
         Set<String> events = awaitedEvents(incomplete);
         if (kinds.rows().isEmpty() && events.isEmpty()) {
@@ -101,32 +101,32 @@ final class StartOrder {
         return new RowTimes(parts, kinds, logClient, replayOrder::beforeLiveRows);
     }
 
-    private void endLoadsOfRemovedSources() {
+    private void endSnapshotsOfRemovedSources() {
         Set<String> sources = parts.connectors().stream()
                 .filter(ConnectorDefinition::isSource)
                 .map(ConnectorDefinition::name)
                 .collect(Collectors.toSet());
-        SourceOffsets.endLoadsExcept(new PipelineRecords(logClient, parts.id()), sources);
+        SourceOffsets.endSnapshotsExcept(new PipelineRecords(logClient, parts.id()), sources);
     }
 
     /**
      * Returns the topics of events that have only a part of the input that exists at this start. Their sources were stopped within a
-     * load, or their old records are read again by a new or recalculated application.
+     * snapshot, or their old records are read again by a new or recalculated application.
      */
     private Set<String> incompleteTopics() {
         List<ConnectorDefinition> sources = kinds.sourcesOf(kinds.eventsOfSources());
         if (sources.isEmpty()) {
             return Set.of();
         }
-        LoadLog loads = new LoadLog(logClient, parts.id());
-        loads.refresh();
+        SnapshotLog snapshots = new SnapshotLog(logClient, parts.id());
+        snapshots.refresh();
         boolean hasNewWindows = parts.applications().stream()
                 .filter(app -> app.outline().hasWindows())
                 .anyMatch(app -> logClient.latestCommittedOffsets(app.config().applicationId()).entrySet().stream()
                         .allMatch(each -> isAtBeginning(each.getKey(), each.getValue())));
         return sources.stream()
                 .filter(source ->
-                        loads.isOpen(source.name()) || (hasNewWindows && logClient.hasRecords(source.topic())))
+                        snapshots.isOpen(source.name()) || (hasNewWindows && logClient.hasRecords(source.topic())))
                 .map(ConnectorDefinition::topic)
                 .collect(Collectors.toSet());
     }
@@ -141,7 +141,7 @@ final class StartOrder {
     /** The readers of an incomplete topic may process nothing before the rest has arrived, not even the rows of tables. */
     private Set<String> awaitedEvents(Set<String> incomplete) {
         Set<String> events = new TreeSet<>(kinds.mergedEvents());
-        incomplete.stream().filter(kinds::waitsForLoads).forEach(events::add);
+        incomplete.stream().filter(kinds::waitsForSnapshots).forEach(events::add);
         return events;
     }
 
@@ -180,7 +180,7 @@ final class StartOrder {
 
     /** Called by the thread of the source. */
     private List<Header> headersOfRows(ConnectorDefinition source, RowTimes times) {
-        boolean isLive = hold.hasCopiedExistingInput(source.name()) || hold.isLoaded(source.name());
+        boolean isLive = hold.hasCopiedExistingInput(source.name()) || hold.isSnapshotFinished(source.name());
         return isLive ? times.ofLiveRows(source.topic()) : times.ofStart(source.topic());
     }
 
@@ -189,10 +189,10 @@ final class StartOrder {
         List<String> copying = new ArrayList<>();
         for (ConnectorDefinition source : sources) {
             ConnectorState state = instance.connectors().status(source.name()).state();
-            if (hold.isLoaded(source.name())
+            if (hold.isSnapshotFinished(source.name())
                     || state == ConnectorState.EXHAUSTED
                     || hold.hasCopiedExistingInput(source.name())) {
-                hold.setLoaded(source.name());
+                hold.setSnapshotFinished(source.name());
             } else {
                 copying.add(source + (state == ConnectorState.STANDBY ? " in another process" : ""));
             }
@@ -210,6 +210,6 @@ final class StartOrder {
         for (String topic : topics) {
             awaited.put(topic, times.ofStart(topic).stream().collect(Collectors.toMap(Header::key, Header::value)));
         }
-        instance.plugins().start(new PluginWorker.Load(awaited, times.newTopics(), isEnding));
+        instance.plugins().start(new PluginWorker.Snapshot(awaited, times.newTopics(), isEnding));
     }
 }

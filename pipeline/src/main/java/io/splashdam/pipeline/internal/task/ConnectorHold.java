@@ -68,7 +68,7 @@ public final class ConnectorHold {
     public synchronized void release() {
         isHeld = false;
         tasks.forEach(task -> task.setHeld(false));
-        tasks.stream().filter(ConnectorTask::isSource).forEach(ConnectorTask::setLoaded);
+        tasks.stream().filter(ConnectorTask::isSource).forEach(ConnectorTask::setSnapshotFinished);
     }
 
     /** Ends a {@link #hold} for one source. */
@@ -101,13 +101,13 @@ public final class ConnectorHold {
     }
 
     /** Lets the other processes of the pipeline stop waiting for a source that runs in this one. */
-    public void setLoaded(String name) {
-        task(name).setLoaded();
+    public void setSnapshotFinished(String name) {
+        task(name).setSnapshotFinished();
     }
 
-    /** Returns true after {@link #setLoaded} or {@link #release()}, in this process or in the one that runs the source. */
-    public boolean isLoaded(String name) {
-        return task(name).isLoaded();
+    /** Returns true after {@link #setSnapshotFinished} or {@link #release()}, in this process or in the one that runs the source. */
+    public boolean isSnapshotFinished(String name) {
+        return task(name).isSnapshotFinished();
     }
 
     /** Returns true if a source in this process has committed the input that it has found at its start. */

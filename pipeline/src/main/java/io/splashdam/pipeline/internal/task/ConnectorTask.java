@@ -50,7 +50,7 @@ public abstract class ConnectorTask implements Runnable {
     private static final long RECOVERY_MS = 30_000;
 
     /** A source announces this in its election, so that the pipelines of other processes can continue their start. */
-    private static final String LOADED = "loaded";
+    private static final String SNAPSHOT_FINISHED = "loaded";
 
     /** What the user wants the connector to do. */
     private enum TargetState {
@@ -74,7 +74,7 @@ public abstract class ConnectorTask implements Runnable {
     private volatile boolean isPausedByFailure;
     private volatile boolean isHeld;
     private volatile boolean hasTriedToOpen;
-    private volatile boolean isLoaded;
+    private volatile boolean isSnapshotFinished;
     private final LongAdder idlePolls = new LongAdder();
     private volatile ConnectorState state = ConnectorState.STARTING;
     private volatile @Nullable String error;
@@ -194,17 +194,17 @@ public abstract class ConnectorTask implements Runnable {
     }
 
     /** Records that no pipeline has to wait for this source any longer, in this process or another. */
-    final void setLoaded() {
-        isLoaded = true;
+    final void setSnapshotFinished() {
+        isSnapshotFinished = true;
         Election joined = election;
         if (joined != null) {
-            joined.announce(LOADED);
+            joined.announce(SNAPSHOT_FINISHED);
         }
     }
 
-    final boolean isLoaded() {
+    final boolean isSnapshotFinished() {
         Election joined = election;
-        return isLoaded || (joined != null && LOADED.equals(joined.activeAnnouncement()));
+        return isSnapshotFinished || (joined != null && SNAPSHOT_FINISHED.equals(joined.activeAnnouncement()));
     }
 
     final ConnectorState state() {
@@ -311,8 +311,8 @@ public abstract class ConnectorTask implements Runnable {
 
     private void enterElection() {
         election = joinElection();
-        if (isLoaded) {
-            setLoaded();
+        if (isSnapshotFinished) {
+            setSnapshotFinished();
         }
     }
 

@@ -5,9 +5,9 @@ import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
 import io.splashdam.pipeline.internal.metadata.RestoredTopic;
-import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
+import io.splashdam.streams.engine.log.SnapshotState;
 import io.splashdam.streams.engine.order.SnapshotHeader;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,8 +35,8 @@ public final class SourceOffsets {
             RecordType.of("target", Target.class).inProgressPartition();
     private static final RecordType<Rows> ROWS =
             RecordType.of("rows", Rows.class).inProgressPartition();
-    private static final RecordType<LoadState> LOAD =
-            new RecordType<>(LoadState.TYPE, RecordType.PROGRESS, LoadState::text, LoadState::parse);
+    private static final RecordType<SnapshotState> SNAPSHOT =
+            new RecordType<>(SnapshotState.TYPE, RecordType.PROGRESS, SnapshotState::text, SnapshotState::parse);
 
     private final PipelineRecords records;
     private final String source;
@@ -68,7 +68,7 @@ public final class SourceOffsets {
      * Describes the rows of a joined table that a source has copied.
      *
      * @param newestMs their greatest logical time (ADR 224)
-     * @param hasLaterRows true if it has copied rows after its first load (ADR 184)
+     * @param hasLaterRows true if it has copied rows after its first snapshot (ADR 184)
      */
     private record Rows(long newestMs, boolean hasLaterRows) {}
 
@@ -76,7 +76,7 @@ public final class SourceOffsets {
      * Holds what a source has committed.
      *
      * @param offsets by source partition; empty if the source starts from its beginning
-     * @param hasLaterRows true if it has copied the rows of a joined table after its first load
+     * @param hasLaterRows true if it has copied the rows of a joined table after its first snapshot
      */
     public record Committed(Map<String, String> offsets, boolean hasLaterRows) {}
 
@@ -137,7 +137,7 @@ public final class SourceOffsets {
             // Without a recorded time, the rows would count from the time of the wall clock.
             stored.update(ROWS, List.of(source), (any, rows) -> new Rows(0, false));
         }
-        stored.delete(TARGET, source).delete(LOAD, source).write();
+        stored.delete(TARGET, source).delete(SNAPSHOT, source).write();
     }
 
     /** Gives a stopped source other offsets, and forgets that it has copied later rows. */
@@ -156,13 +156,13 @@ public final class SourceOffsets {
         stored.delete(TARGET, former).write();
     }
 
-    /** Records the end of the open loads of all other sources than these. Their readers would otherwise wait forever. */
-    public static void endLoadsExcept(PipelineRecords records, Set<String> sources) {
-        records.read().all(LOAD).forEach((source, load) -> {
-            if (load.isOpen() && !sources.contains(source)) {
-                records.put(LOAD, source, load.ended());
+    /** Records the end of the open snapshots of all other sources than these. Their readers would otherwise wait forever. */
+    public static void endSnapshotsExcept(PipelineRecords records, Set<String> sources) {
+        records.read().all(SNAPSHOT).forEach((source, snapshot) -> {
+            if (snapshot.isOpen() && !sources.contains(source)) {
+                records.put(SNAPSHOT, source, snapshot.ended());
                 log.warn(
-                        "Source {} was removed before it had finished its load. Windows no longer wait for the rest",
+                        "Source {} was removed before it had finished its snapshot. Windows no longer wait for the rest",
                         source);
             }
         });
@@ -242,15 +242,15 @@ public final class SourceOffsets {
     }
 
     /** Notes the logical time of a row in the open transaction. */
-    void onRow(long timeMs, boolean isOfFirstLoad) {
-        hasLaterRows |= !isOfFirstLoad;
+    void onRow(long timeMs, boolean isOfFirstSnapshot) {
+        hasLaterRows |= !isOfFirstSnapshot;
         newestRowMs = Math.max(newestRowMs, timeMs);
         hasRows = true;
     }
 
-    /** Returns the state that the latest load of this source has. */
-    LoadState load() {
-        return stored.get(LOAD, source).orElse(LoadState.NONE);
+    /** Returns the state that the latest snapshot of this source has. */
+    SnapshotState snapshot() {
+        return stored.get(SNAPSHOT, source).orElse(SnapshotState.NONE);
     }
 
     void put(String partition, @Nullable String offset) {
@@ -281,8 +281,8 @@ public final class SourceOffsets {
         return !changed.isEmpty();
     }
 
-    /** @param state of the load to which the transaction belongs, or null */
-    void write(OutputTransaction transaction, @Nullable LoadState state) {
+    /** @param state of the snapshot to which the transaction belongs, or null */
+    void write(OutputTransaction transaction, @Nullable SnapshotState state) {
         changed.forEach((partition, at) ->
                 stored.overwrite(OFFSET, source + "/" + partition, at == null ? null : new Offset(at)));
         written = new HashMap<>(changed);
@@ -291,7 +291,7 @@ public final class SourceOffsets {
             stored.put(ROWS, source, new Rows(newestRowMs, hasLaterRows));
         }
         if (state != null) {
-            stored.put(LOAD, source, state);
+            stored.put(SNAPSHOT, source, state);
         }
         stored.write(transaction);
     }

@@ -48,7 +48,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private final LogClient logClient;
     private final PipelineRecords pipelineRecords;
     private final SourceOffsets offsets;
-    private final SourceLoads loads;
+    private final SourceSnapshots snapshots;
     private final DeadLetters deadLetters;
 
     private final EarlierLetters earlierLetters;
@@ -76,8 +76,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     /** True after the last poll of a source that is read once. */
     private boolean hasEnded;
 
-    /** True if the source has been opened at its beginning, or within a load. A later load has recorded its later rows already. */
-    private boolean mayBeInFirstLoad;
+    /** True if the source has been opened at its beginning, or within a snapshot. A later snapshot has recorded its later rows already. */
+    private boolean mayBeInFirstSnapshot;
 
     private long pendingBytes;
     private long pendingRecords;
@@ -103,7 +103,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         this.logClient = logClient;
         this.pipelineRecords = new PipelineRecords(logClient, applicationId);
         this.offsets = new SourceOffsets(pipelineRecords, name);
-        this.loads = new SourceLoads(applicationId, name, clock);
+        this.snapshots = new SourceSnapshots(applicationId, name, clock);
         this.deadLetters = new DeadLetters("source", this);
         this.earlierLetters = new EarlierLetters(logClient, name);
         this.reception =
@@ -168,8 +168,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         }
         topicId = logClient.topicId(topic);
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);
-        loads.resume(offsets.load());
-        mayBeInFirstLoad = valid.isEmpty() || offsets.load().isOpen();
+        snapshots.resume(offsets.snapshot());
+        mayBeInFirstSnapshot = valid.isEmpty() || offsets.snapshot().isOpen();
         var context = new SourceConnector.Context(
                 name, valid, settings.isOnce(), isTable, new TopicHistory(logClient, topic), this::unpark);
         source = reception != null ? reception.receiver().open() : connector.open(context);
@@ -196,23 +196,23 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         long before = pendingBytes;
         boolean hadChanged = offsets.hasChanged();
         if (hasBacklog) {
-            beginLoad();
+            beginSnapshot();
         }
         hasBacklog = open.poll(this, Math.min(settings.commitBytes(false), maxCommitBytes() - pendingBytes));
         isCurrent = isCurrent && !hasBacklog;
         hasEnded = settings.isOnce() && !hasBacklog;
-        boolean endsLoad = loads.onPolled(hasBacklog);
+        boolean endsSnapshot = snapshots.onPolled(hasBacklog);
         if (pendingBytes == 0 && offsets.discardIfRepeated()) {
             // A source may set its offset in each poll, and must be able to be idle nevertheless.
             open.onCommitted();
         }
         boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
-        if (pendingBytes == 0 && !offsets.hasChanged() && !endsLoad) {
+        if (pendingBytes == 0 && !offsets.hasChanged() && !endsSnapshot) {
             clearPending();
             onAllCommitted();
             return false;
         }
-        if (isAll || endsLoad || isDue() || hasEnded) {
+        if (isAll || endsSnapshot || isDue() || hasEnded) {
             commit(open);
             onAllCommitted();
         }
@@ -259,7 +259,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     }
 
     private long maxCommitBytes() {
-        return Math.min(settings.commitBytes(loads.isOpen()), logClient.maxTransactionBytes() / 2);
+        return Math.min(settings.commitBytes(snapshots.isOpen()), logClient.maxTransactionBytes() / 2);
     }
 
     private void commit(Source open) throws IOException {
@@ -270,7 +270,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         }
         OutputTransaction current = transaction();
         Map<String, String> advanced = offsets.advanced();
-        offsets.write(current, loads.commit());
+        offsets.write(current, snapshots.commit());
         current.commit();
         show(advanced);
         records.add(pendingRecords);
@@ -296,8 +296,8 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     // ---------------------------------------------------------------- called by the source
 
     @Override
-    public void beginLoad() {
-        loads.begin();
+    public void beginSnapshot() {
+        snapshots.begin();
     }
 
     @Override
@@ -307,9 +307,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
                 ? record.partition() % output.partitionCount()
                 : partition(sourcePartition, record.key(), output.partitionCount());
         long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
-        Header loadName = loads.header(partition, !supervisor().isService() && !hasCopiedExistingInput);
+        Header snapshotName = snapshots.header(partition, !supervisor().isService() && !hasCopiedExistingInput);
         RuntimeException refusal =
-                output.refusal(row.wrap(record.key(), record.value(), timestampMs, headersOf(record, loadName)));
+                output.refusal(row.wrap(record.key(), record.value(), timestampMs, headersOf(record, snapshotName)));
         addPending(bytesOf(record));
         if (refusal != null) {
             deadLetters.reject(
@@ -322,16 +322,16 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             boolean isMarked = record.timestampMs() < 0 && !pendingMarks.isEmpty();
             offsets.onRow(
                     isMarked ? SnapshotHeader.timeMs(pendingMarks, true) : timestampMs,
-                    mayBeInFirstLoad && !hasCopiedExistingInput);
+                    mayBeInFirstSnapshot && !hasCopiedExistingInput);
         }
-        if (loadName != null) {
-            loads.onNamed(partition);
+        if (snapshotName != null) {
+            snapshots.onNamed(partition);
         }
         pendingRecords++;
         return true;
     }
 
-    /** Returns the exception with which the topic would refuse a record that belongs to no load, or null. */
+    /** Returns the exception with which the topic would refuse a record that belongs to no snapshot, or null. */
     @Nullable
     RuntimeException refusal(SourceRecord record) {
         return transaction()
@@ -357,19 +357,19 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         marks = next;
     }
 
-    private List<Header> headersOf(SourceRecord record, @Nullable Header loadName) {
+    private List<Header> headersOf(SourceRecord record, @Nullable Header snapshotName) {
         Supplier<List<Header>> ofRows = marks;
         if (!hasReadMarks && ofRows != null) {
             pendingMarks = ofRows.get();
             hasReadMarks = true;
         }
         List<Header> ownMarks = record.timestampMs() < 0 ? pendingMarks : List.of();
-        if (loadName == null && ownMarks.isEmpty()) {
+        if (snapshotName == null && ownMarks.isEmpty()) {
             return record.headers();
         }
         List<Header> all = new ArrayList<>();
-        if (loadName != null) {
-            all.add(loadName);
+        if (snapshotName != null) {
+            all.add(snapshotName);
         }
         all.addAll(record.headers());
         all.addAll(ownMarks);

@@ -14,8 +14,8 @@ class RunStateTest {
     }
 
     @Test
-    void noInputIsProcessedBeforeTheLoad() {
-        assertThat(reachableWithout(RunState.LOADING))
+    void noInputIsProcessedBeforeTheSnapshot() {
+        assertThat(reachableWithout(RunState.SNAPSHOTTING))
                 .containsExactly(RunState.CREATED, RunState.CHECKING, RunState.OPENING, RunState.REPLAYING);
     }
 

@@ -70,14 +70,14 @@ class PipelineRecordsIT {
                 .put(NOTE, "a", new Note("first"))
                 .put(NOTE, "b", new Note("second"))
                 .write();
-        Metadata snapshot = records.read();
+        Metadata metadata = records.read();
 
-        snapshot.forget(NOTE);
-        snapshot.overwrite(NOTE, "a", null);
-        snapshot.overwrite(NOTE, "c", new Note("third"));
-        snapshot.write();
+        metadata.forget(NOTE);
+        metadata.overwrite(NOTE, "a", null);
+        metadata.overwrite(NOTE, "c", new Note("third"));
+        metadata.write();
 
-        assertThat(snapshot.all(NOTE)).isEmpty();
+        assertThat(metadata.all(NOTE)).isEmpty();
         assertThat(records.read().all(NOTE)).containsOnlyKeys("b", "c");
     }
 

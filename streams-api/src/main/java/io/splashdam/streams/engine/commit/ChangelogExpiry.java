@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class ChangelogExpiry {
     private static final Logger log = LoggerFactory.getLogger(ChangelogExpiry.class);
 
-    /** While history loads, a store can expire many times over within the purge interval. */
+    /** While history is processed, a store can expire many times over within the purge interval. */
     private static final long CHECK_INTERVAL_MS = 1_000;
 
     private final EngineConfig config;

@@ -54,8 +54,8 @@ final class PackedTopic implements Outputs.TopicOutput {
     @Override
     public void append(int partition, Row serialized) {
         List<Header> headers = serialized.headers();
-        if (SnapshotHeader.load(headers) != null) {
-            // Readers look for loads before they unpack a block.
+        if (SnapshotHeader.snapshot(headers) != null) {
+            // Readers look for snapshots before they unpack a block.
             send(partition);
             Row block = alone(serialized.withHeaders(headers.subList(1, headers.size())));
             topic.append(partition, block.withHeaders(headers.subList(0, 1)));

@@ -57,7 +57,7 @@ public final class InputContext implements PartitionClock.WallClock {
     private final boolean limitsWaits;
     private @Nullable RecordSource source;
     private long nowMs;
-    private @Nullable Snapshot latestLoad;
+    private @Nullable Snapshot latestSnapshot;
     private long nextRound = 1;
     private long futureRecords;
     private long reportedMs = -REPORT_INTERVAL_MS;
@@ -218,16 +218,18 @@ public final class InputContext implements PartitionClock.WallClock {
                 || (isOrdered && knowsCurrentEnds() ? source.isAtEnd(partition) : source.isReadToEnd(partition));
     }
 
-    void onLoad(Snapshot load) {
-        // A partition that is behind can still name an earlier load.
-        if (latestLoad == null || !latestLoad.origin().equals(load.origin()) || latestLoad.number() < load.number()) {
-            latestLoad = load;
+    void onSnapshot(Snapshot snapshot) {
+        // A partition that is behind can still name an earlier snapshot.
+        if (latestSnapshot == null
+                || !latestSnapshot.origin().equals(snapshot.origin())
+                || latestSnapshot.number() < snapshot.number()) {
+            latestSnapshot = snapshot;
         }
     }
 
-    /** Returns the load that an ordered input has named last, or null. */
-    public @Nullable Snapshot latestLoad() {
-        return latestLoad;
+    /** Returns the snapshot that an ordered input has named last, or null. */
+    public @Nullable Snapshot latestSnapshot() {
+        return latestSnapshot;
     }
 
     boolean canSeek() {

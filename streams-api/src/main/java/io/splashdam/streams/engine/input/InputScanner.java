@@ -35,7 +35,7 @@ final class InputScanner {
     private final EngineConfig config;
     private final LogClient logClient;
     private final InputContext context;
-    private final LoadProgress loads;
+    private final SnapshotProgress snapshots;
     private final Map<TopicPartition, Scan> running = new LinkedHashMap<>();
     private final Set<TopicPartition> ended = new HashSet<>();
     private List<ScannedInput> inputs = List.of();
@@ -48,21 +48,21 @@ final class InputScanner {
         this.config = config;
         this.logClient = logClient;
         this.context = context;
-        this.loads = new LoadProgress(logClient);
+        this.snapshots = new SnapshotProgress(logClient);
     }
 
     /** See {@link RecordDispatcher#attach}. */
     void attach(Executor reader, Runnable onResult) {
-        loads.attach(reader, onResult);
+        snapshots.attach(reader, onResult);
     }
 
-    /** Follows the loads for whose ends the inputs wait. Called before each poll. */
-    void followLoads() {
+    /** Follows the snapshots for whose ends the inputs wait. Called before each poll. */
+    void followSnapshots() {
         Set<Snapshot> awaited = new HashSet<>();
-        inputs.forEach(input -> awaited.addAll(input.awaitedLoads()));
+        inputs.forEach(input -> awaited.addAll(input.awaitedSnapshots()));
         if (!awaited.isEmpty()) {
-            boolean hasAdvanced = loads.poll(awaited, context.nowMs());
-            inputs.forEach(input -> input.followLoads(loads, hasAdvanced));
+            boolean hasAdvanced = snapshots.poll(awaited, context.nowMs());
+            inputs.forEach(input -> input.followSnapshots(snapshots, hasAdvanced));
         }
     }
 
@@ -149,7 +149,7 @@ final class InputScanner {
         }
     }
 
-    /** An open transaction ends a scan early, unless the scan follows a load. Its records arrive when it commits. */
+    /** An open transaction ends a scan early, unless the scan follows a snapshot. Its records arrive when it commits. */
     private void endIfComplete(Scan scan, RecordSource open) {
         TopicPartition partition = scan.input.partition();
         boolean isAtEnd = scan.input.needsLogEnd() ? open.isAtEnd(partition) : open.isReadToEnd(partition);

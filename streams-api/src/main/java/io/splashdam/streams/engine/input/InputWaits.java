@@ -29,8 +29,8 @@ final class InputWaits {
     private static final long WARN_AFTER_MS = 30_000;
     private static final long WARN_INTERVAL_MS = 60_000;
 
-    private static final String OPEN_LOAD =
-            "The source has not finished its load, and windows need all of it. Resume or start the"
+    private static final String OPEN_SNAPSHOT =
+            "The source has not finished its snapshot, and windows need all of it. Resume or start the"
                     + " source, or start its pipeline without it.";
 
     private final String applicationId;
@@ -56,7 +56,7 @@ final class InputWaits {
 
     /** Called before each poll, with the lanes for which the earliest record of a group waits. */
     void update(ConnectedTasks group, List<Lane> awaited, long nowMs) {
-        if (publishLoad(group, nowMs)) {
+        if (publishSnapshot(group, nowMs)) {
             return;
         }
         if (awaited.isEmpty()) {
@@ -89,18 +89,18 @@ final class InputWaits {
         }
     }
 
-    /** Names a load that keeps the tasks waiting and makes no progress. Returns false if there is none. */
-    private boolean publishLoad(ConnectedTasks group, long nowMs) {
+    /** Names a snapshot that keeps the tasks waiting and makes no progress. Returns false if there is none. */
+    private boolean publishSnapshot(ConnectedTasks group, long nowMs) {
         for (RecordQueue queue : group.queues()) {
             ScannedInput input = queue.scannedInput();
-            LoadProgress.Stall stall = input == null ? null : input.stall();
+            SnapshotProgress.Stall stall = input == null ? null : input.stall();
             if (stall != null && nowMs - stall.sinceMs() >= PUBLISH_INTERVAL_MS) {
                 waits.computeIfAbsent(group, any -> new Wait()).isPublished = true;
                 TopicPartition partition = queue.partition();
                 String source = "source " + stall.origin().source() + " of pipeline "
                         + stall.origin().pipeline();
                 var named = List.of(new AwaitedInput(partition.topic(), partition.partition(), source));
-                queue.task().meter().setWaiting(new Waiting(nowMs - stall.sinceMs(), named, 0, OPEN_LOAD));
+                queue.task().meter().setWaiting(new Waiting(nowMs - stall.sinceMs(), named, 0, OPEN_SNAPSHOT));
                 warnIfDue(queue.task(), nowMs);
                 return true;
             }

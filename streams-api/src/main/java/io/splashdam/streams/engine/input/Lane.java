@@ -40,7 +40,7 @@ final class Lane implements Merge.Input {
     private final boolean needsTimedPositions;
     private final boolean isStray;
     private final boolean isTable;
-    private final boolean mayHaveLoadedRows;
+    private final boolean mayHaveSnapshotRows;
 
     /** True for a versioned table. Its rows are not delayed by the newer rows before them, not even by those of an earlier run. */
     private final boolean readsRowsEarly;
@@ -154,7 +154,7 @@ final class Lane implements Merge.Input {
         this.readsRowsEarly = scanned != null && scanned.hold().rule().readsRowsEarly();
         this.isStray = queue.order().isStray(writer);
         this.isTable = queue.order().kind() == InputOrder.Kind.TABLE;
-        this.mayHaveLoadedRows =
+        this.mayHaveSnapshotRows =
                 (isTable || !needsTimedPositions) && !queue.order().extractsTimestamps();
     }
 
@@ -307,22 +307,22 @@ final class Lane implements Merge.Input {
             throw new IllegalStateException("Expected a position at offset "
                     + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
-        long loadMs = mayHaveLoadedRows
+        long snapshotMs = mayHaveSnapshotRows
                 ? SnapshotHeader.timeMs(part.batch().records().headers(index), isTable)
                 : SnapshotHeader.NONE;
         ReplayTimes.Range replayed = packed == null ? queue.context().replayRange(part.batch(), index) : null;
         if (replayed != null && replayed.rule() == ReplayTimes.Rule.EXACTLY) {
-            loadMs = replayed.timeMs();
+            snapshotMs = replayed.timeMs();
         }
-        boolean isLoaded = loadMs >= 0;
-        long leastMs = isLoaded || readsRowsEarly ? 0 : previousMs;
+        boolean isOfSnapshot = snapshotMs >= 0;
+        long leastMs = isOfSnapshot || readsRowsEarly ? 0 : previousMs;
         if (replayed != null) {
             leastMs = Math.max(leastMs, replayed.leastMs(logTimestampMs));
         }
         long orderedMs = scanned == null
                 ? nextTimestampMs
                 : scanned.onRecord(writer, Origin.blockOfRow(nextRow), nextTimestampMs);
-        rule.locate(nextRow, isLoaded ? loadMs : orderedMs, leastMs, timedPosition);
+        rule.locate(nextRow, isOfSnapshot ? snapshotMs : orderedMs, leastMs, timedPosition);
         isTentative = isAheadOf(logicalTimeMs) && queue.isOrdered();
         if (isTentative) {
             lookAhead();
@@ -449,7 +449,7 @@ final class Lane implements Merge.Input {
 
     @Override
     public long round() {
-        return scanned == null ? round : Math.max(round, scanned.roundAfterLoad());
+        return scanned == null ? round : Math.max(round, scanned.roundAfterSnapshot());
     }
 
     @Override

@@ -214,7 +214,7 @@ public final class RecordDispatcher {
         if (context.awaitsReplayTimes()) {
             return Set.copyOf(queues.keySet());
         }
-        scanner.followLoads();
+        scanner.followSnapshots();
         refresh();
         awaited.clear();
         long maxBytes = Math.min(MAX_QUEUE_BYTES, InputMemory.share(MAX_TOTAL_BYTES) / Math.max(1, queues.size()));
@@ -253,7 +253,7 @@ public final class RecordDispatcher {
     /** Returns the time in milliseconds after which {@link #prepareRead} has a round to begin. */
     public long roundDueInMs() {
         if (isPaused) {
-            // The pipeline may be loading older records, which a promise would let the fetched ones overtake.
+            // The pipeline may be copying older records, which a promise would let the fetched ones overtake.
             return Long.MAX_VALUE;
         }
         boolean isWaiting = awaited.values().stream().flatMap(List::stream).anyMatch(Lane::needsPromises);
@@ -271,7 +271,7 @@ public final class RecordDispatcher {
         return isPaused;
     }
 
-    /** Returns true in a run to the end of the input, and false in a service. */
+    /** Returns true in a bounded run, and false in a service. */
     public boolean isBounded() {
         return context.applicationClock().isBounded();
     }

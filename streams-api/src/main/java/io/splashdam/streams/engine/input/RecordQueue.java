@@ -252,7 +252,7 @@ public final class RecordQueue {
         isDrained = false;
         hasChanged = true;
         if (isOrdered() || scanned != null) {
-            findLoads(batch.records());
+            findSnapshots(batch.records());
         }
         if (order.refusesBlocks()) {
             PackedInput.expectNoBlocks(batch);
@@ -275,14 +275,14 @@ public final class RecordQueue {
         emptySinceMs = batch.records().count() > 0 ? NOT_EMPTY : emptySinceMs;
     }
 
-    private void findLoads(RecordBatch records) {
+    private void findSnapshots(RecordBatch records) {
         for (int row = 0; row < records.count(); row++) {
-            Snapshot load = SnapshotHeader.load(records.headers(row));
-            if (load != null) {
-                context.onLoad(load);
+            Snapshot snapshot = SnapshotHeader.snapshot(records.headers(row));
+            if (snapshot != null) {
+                context.onSnapshot(snapshot);
             }
-            if (load != null && scanned != null) {
-                scanned.onLoad(load);
+            if (snapshot != null && scanned != null) {
+                scanned.onSnapshot(snapshot);
             }
         }
     }

@@ -39,21 +39,21 @@ final class ScannedInput {
     /** The round whose input the writers have to process before the first scan, or 0 if they have done so. */
     private long awaitedRound;
 
-    private final AwaitedLoads loads = new AwaitedLoads();
+    private final AwaitedSnapshots snapshots = new AwaitedSnapshots();
 
-    /** True if the running scan has begun after the end of all loads whose records have been read. */
-    private boolean coversLoads;
+    /** True if the running scan has begun after the end of all snapshots whose records have been read. */
+    private boolean coversSnapshots;
 
-    /** True from the first record of a load to the end of the scan that covers it. */
-    private boolean hasLoad;
+    /** True from the first record of a snapshot to the end of the scan that covers it. */
+    private boolean hasSnapshot;
 
-    /** True if the scan has caught up with a load that is still open. */
+    /** True if the scan has caught up with a snapshot that is still open. */
     private boolean awaitsMore;
 
-    /** The first round that began after the end of the latest load. */
-    private long roundAfterLoad;
+    /** The first round that began after the end of the latest snapshot. */
+    private long roundAfterSnapshot;
 
-    private LoadProgress.@Nullable Stall stall;
+    private SnapshotProgress.@Nullable Stall stall;
 
     /**
      * @param reader extracts the timestamps, and is used for nothing else
@@ -103,62 +103,62 @@ final class ScannedInput {
         return hold.neededScan() != InputHold.Scan.NONE && awaitedRound == 0 && !awaitsMore;
     }
 
-    /** Called when a record that names a load has been read for the task. */
-    void onLoad(Snapshot load) {
-        if (hold.rule().hasProducers() && loads.add(load)) {
-            if (load.isBounded()) {
+    /** Called when a record that names a snapshot has been read for the task. */
+    void onSnapshot(Snapshot snapshot) {
+        if (hold.rule().hasProducers() && snapshots.add(snapshot)) {
+            if (snapshot.isBounded()) {
                 hold.onPaused();
             } else {
-                hold.onLoad();
+                hold.onSnapshot();
             }
-            hasLoad = true;
-            coversLoads = false;
+            hasSnapshot = true;
+            coversSnapshots = false;
         }
     }
 
-    Set<Snapshot> awaitedLoads() {
-        return loads.all();
+    Set<Snapshot> awaitedSnapshots() {
+        return snapshots.all();
     }
 
-    /** Returns the awaited load that has made no progress for the longest time, or null if none is known to be open. */
-    LoadProgress.@Nullable Stall stall() {
+    /** Returns the awaited snapshot that has made no progress for the longest time, or null if none is known to be open. */
+    SnapshotProgress.@Nullable Stall stall() {
         return stall;
     }
 
-    /** Lets the scan continue if a load has made progress or has ended. */
-    void followLoads(LoadProgress progress, boolean hasAdvanced) {
-        if (loads.removeEnded(progress::endedNumber)) {
+    /** Lets the scan continue if a snapshot has made progress or has ended. */
+    void followSnapshots(SnapshotProgress progress, boolean hasAdvanced) {
+        if (snapshots.removeEnded(progress::endedNumber)) {
             awaitsMore = false;
-            roundAfterLoad = context.nextRound();
+            roundAfterSnapshot = context.nextRound();
             awaitWriters();
         } else if (hasAdvanced) {
             awaitsMore = false;
         }
-        stall = progress.longestStall(loads.all());
+        stall = progress.longestStall(snapshots.all());
     }
 
-    /** Returns the round in which the records of a load count as arrived. An earlier promise does not cover the rest of the load. */
-    long roundAfterLoad() {
-        return roundAfterLoad;
+    /** Returns the round in which the records of a snapshot count as arrived. An earlier promise does not cover the rest of the snapshot. */
+    long roundAfterSnapshot() {
+        return roundAfterSnapshot;
     }
 
     void onScanBegun() {
-        coversLoads = loads.all().isEmpty();
+        coversSnapshots = snapshots.all().isEmpty();
         hold.onScanBegun();
     }
 
-    /** Returns true if the scan must wait for open transactions, because they can hide the last records of a load. */
+    /** Returns true if the scan must wait for open transactions, because they can hide the last records of a snapshot. */
     boolean needsLogEnd() {
-        return hasLoad && coversLoads;
+        return hasSnapshot && coversSnapshots;
     }
 
-    /** Called when a scan has reached its end. A first scan continues until the loads have ended. */
+    /** Called when a scan has reached its end. A first scan continues until the snapshots have ended. */
     void onScanEnded() {
-        if (coversLoads) {
-            hasLoad = false;
+        if (coversSnapshots) {
+            hasSnapshot = false;
             hold.onScanEnded();
         } else {
-            awaitsMore = !loads.all().isEmpty();
+            awaitsMore = !snapshots.all().isEmpty();
         }
     }
 
@@ -186,9 +186,9 @@ final class ScannedInput {
                     ? PositionHeader.NO_WRITER
                     : PositionHeader.read(records.headers(index), partition().partition(), ignored);
             long offset = batch.offset(index);
-            Snapshot load = SnapshotHeader.load(records.headers(index));
-            if (load != null) {
-                hold.onScannedLoad(offset, load);
+            Snapshot snapshot = SnapshotHeader.snapshot(records.headers(index));
+            if (snapshot != null) {
+                hold.onScannedSnapshot(offset, snapshot);
             }
             long timestampMs = order.extractsTimestamps()
                     ? reader.extractTimestamp(records, index, partition(), offset, hold.scannedTimeMs(writer))

@@ -30,7 +30,7 @@ final class ExpiredRecords {
 
     private static final Duration POLL = Duration.ofMillis(100);
 
-    /** The thread keeps its consumer for so many polls, because further searches follow while history loads. */
+    /** The thread keeps its consumer for so many polls, because further searches follow while history is processed. */
     private static final int MAX_IDLE_POLLS = 50;
 
     private final SharedAdminClient admin;

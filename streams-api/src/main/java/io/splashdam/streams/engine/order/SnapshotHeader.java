@@ -30,23 +30,23 @@ public final class SnapshotHeader {
 
     private SnapshotHeader() {}
 
-    /** Returns the header that names a load. It must precede all other headers of its record. */
-    public static Header naming(Snapshot load) {
-        byte[] origin = (load.origin().pipeline() + "\t" + load.origin().source()).getBytes(UTF_8);
+    /** Returns the header that names a snapshot. It must precede all other headers of its record. */
+    public static Header naming(Snapshot snapshot) {
+        byte[] origin = (snapshot.origin().pipeline() + "\t" + snapshot.origin().source()).getBytes(UTF_8);
         ByteBuffer value = ByteBuffer.allocate(BYTES + origin.length)
-                .put(load.isBounded() ? NAME_IN_BOUNDED_RUN : NAME_IN_SERVICE)
-                .putLong(load.number())
+                .put(snapshot.isBounded() ? NAME_IN_BOUNDED_RUN : NAME_IN_SERVICE)
+                .putLong(snapshot.number())
                 .put(origin);
         return new RecordHeader(PositionHeader.KEY, value.array());
     }
 
-    /** Returns true if the first header of a record names a load. */
-    public static boolean namesLoad(List<Header> headers) {
-        return load(headers) != null;
+    /** Returns true if the first header of a record names a snapshot. */
+    public static boolean namesSnapshot(List<Header> headers) {
+        return snapshot(headers) != null;
     }
 
-    /** Returns the load that a record names, or null. */
-    public static @Nullable Snapshot load(List<Header> headers) {
+    /** Returns the snapshot that a record names, or null. */
+    public static @Nullable Snapshot snapshot(List<Header> headers) {
         if (headers.isEmpty() || !PositionHeader.KEY.equals(headers.get(0).key())) {
             return null;
         }

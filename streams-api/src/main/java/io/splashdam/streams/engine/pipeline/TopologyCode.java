@@ -62,7 +62,7 @@ public final class TopologyCode {
      * @param values returns a text for the functions and values that an object of the engine contains
      */
     public String describe(Function<@Nullable Object, String> values) {
-        ProcessorTopology processors = topology.snapshot();
+        ProcessorTopology processors = topology.immutableCopy();
         TopologyGraph graph = builder.graph();
         List<String> names = List.copyOf(graph.nodes().keySet());
         StringBuilder text = new StringBuilder();

@@ -58,7 +58,7 @@ public final class TopologyOutline {
     public TopologyOutline(Topology definition, StreamsConfig config) {
         this.config = config;
         this.graph = definition.unwrap(Graph.class);
-        this.topology = definition.unwrap(ProcessorTopology.class).snapshot();
+        this.topology = definition.unwrap(ProcessorTopology.class).immutableCopy();
     }
 
     /** Throws the exception with which an application would refuse these settings. */

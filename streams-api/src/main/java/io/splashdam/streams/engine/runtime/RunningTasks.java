@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot of the tasks that an engine runs, which any thread may query. */
+/** Holds the tasks that an engine runs at one moment, which any thread may query. */
 public record RunningTasks(Map<TaskId, Task> tasks) {
     static RunningTasks of(List<Task> tasks) {
         return new RunningTasks(tasks.stream().collect(Collectors.toUnmodifiableMap(Task::id, task -> task)));

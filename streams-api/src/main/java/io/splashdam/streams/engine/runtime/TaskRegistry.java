@@ -155,7 +155,7 @@ final class TaskRegistry {
                         order(),
                         waiting(part),
                         order().isOrdered(part.id()) ? context::isFuture : any -> false,
-                        context::latestLoad));
+                        context::latestSnapshot));
         Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
         tasks.put(task.id(), task);
         metrics.add(task, part, this::logTopic);

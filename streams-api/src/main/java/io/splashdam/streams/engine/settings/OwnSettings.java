@@ -30,7 +30,7 @@ final class OwnSettings extends SettingTable {
                                 + " some output records. It is off in the jar that replaces Kafka Streams.");
         define("backfill", Type.BOOLEAN, false)
                 .means(
-                        "Only the end of the input closes windows. Use it while a producer [loads a snapshot](../guides/late-records.md#backfill).");
+                        "Only the end of the input closes windows. Use it while a producer [writes unsorted history](../guides/late-records.md#backfill).");
         define("commit.idle.interval.ms", Type.LONG, -1L, atLeast(-1))
                 .means("The time between commits when all input has been read. With -1 it is a given"
                         + " `commit.interval.ms`. Otherwise an application that runs exactly once has 0 on a single embedded node and 10"

@@ -30,7 +30,9 @@ public final class TableFormats {
 
     /** Returns an immutable copy of a topology whose tables have the format of the settings. */
     public static ProcessorTopology apply(ProcessorTopology topology, Map<String, ?> settings) {
-        return isHeaders(settings) ? topology.withStores(spec -> withHeaders(spec, settings)) : topology.snapshot();
+        return isHeaders(settings)
+                ? topology.withStores(spec -> withHeaders(spec, settings))
+                : topology.immutableCopy();
     }
 
     /** As in Kafka Streams, the supplier decides. The built-in suppliers of in-memory stores ignore the format. */

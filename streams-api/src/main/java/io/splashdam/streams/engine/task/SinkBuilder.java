@@ -114,7 +114,7 @@ final class SinkBuilder {
                             ? PositionHeader.NO_WRITER
                             : order.part(part.id()).writer(partition));
             if (operator.exchange() == null) {
-                operator.passLoads(new PassedLoad(environment.order().latestLoad()));
+                operator.passSnapshots(new PassedSnapshot(environment.order().latestSnapshot()));
             }
         } else if (order.namesWriters(topic)) {
             var writer = order.part(part.id());

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param waiting is shared by all tasks that exchange records in memory
  * @param isFuture returns true for a timestamp that must not advance the time
- * @param latestLoad returns the load that the thread has last found in its input, or null
+ * @param latestSnapshot returns the snapshot that the thread has last found in its input, or null
  */
 public record TaskOrder(
-        OrderPlan plan, WaitingRecords waiting, LongPredicate isFuture, Supplier<@Nullable Snapshot> latestLoad) {
+        OrderPlan plan, WaitingRecords waiting, LongPredicate isFuture, Supplier<@Nullable Snapshot> latestSnapshot) {
     public Sequencer sequencer() {
         return waiting.sequencer();
     }

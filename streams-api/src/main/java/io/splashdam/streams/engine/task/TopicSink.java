@@ -87,7 +87,7 @@ final class TopicSink implements Operator {
     private long writerInHeader = PositionHeader.NO_WRITER;
     private final ByteSink header = new ByteSink(0);
     private @Nullable WriterHeader writerHeader;
-    private @Nullable PassedLoad passedLoad;
+    private @Nullable PassedSnapshot passedSnapshot;
     private int knownPartitions;
     private int predictions;
 
@@ -129,8 +129,8 @@ final class TopicSink implements Operator {
         writerInHeader = writer;
     }
 
-    void passLoads(PassedLoad ofOutput) {
-        passedLoad = ofOutput;
+    void passSnapshots(PassedSnapshot ofOutput) {
+        passedSnapshot = ofOutput;
     }
 
     void nameWriter(WriterHeader ofTask) {
@@ -254,8 +254,8 @@ final class TopicSink implements Operator {
     }
 
     private void append(int partition, Row in, Row out) {
-        if (passedLoad != null) {
-            out.setHeaders(passedLoad.addTo(out.headers(), predict(partition, out.key())));
+        if (passedSnapshot != null) {
+            out.setHeaders(passedSnapshot.addTo(out.headers(), predict(partition, out.key())));
         }
         List<Header> added = writerHeader == null ? List.of() : writerHeader.of(predict(partition, out.key()));
         if (added.isEmpty()) {

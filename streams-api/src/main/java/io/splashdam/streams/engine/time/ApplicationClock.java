@@ -63,7 +63,7 @@ public final class ApplicationClock {
         return isBounded() ? Input.BOUNDED : Input.LIVE;
     }
 
-    /** Returns true in a run to the end of the input, also while that input is incomplete. */
+    /** Returns true in a bounded run, also while that input is incomplete. */
     public boolean isBounded() {
         return !isService.getAsBoolean();
     }

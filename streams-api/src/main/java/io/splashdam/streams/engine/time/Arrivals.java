@@ -85,7 +85,7 @@ public final class Arrivals {
     /**
      * Called before a record is processed.
      *
-     * @param isArrival false if the record existed at the start, and belongs to no load that another one may follow
+     * @param isArrival false if the record existed at the start, and belongs to no snapshot that another one may follow
      */
     void onRecord(long timestampMs, boolean isArrival) {
         boolean hasChanged = hasEnded;

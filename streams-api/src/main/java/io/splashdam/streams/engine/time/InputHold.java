@@ -50,13 +50,13 @@ public final class InputHold {
     /** The records from this offset on did not exist when the task or its pipeline started. */
     private long firstArrivalOffset;
 
-    /** The number of the latest load that a scan has found. */
-    private long loadNumber;
+    /** The number of the latest snapshot that a scan has found. */
+    private long snapshotNumber;
 
-    /** The offset at which that load begins, if a service has copied it. Another file may follow it, even if it existed at the start. */
-    private long serviceLoadOffset = Long.MAX_VALUE;
+    /** The offset at which that snapshot begins, if a service has copied it. Another file may follow it, even if it existed at the start. */
+    private long serviceSnapshotOffset = Long.MAX_VALUE;
 
-    /** True if the first scan reads what existed at a start, and not a later load. */
+    /** True if the first scan reads what existed at a start, and not a later snapshot. */
     private boolean scansExisting = true;
 
     /** The greatest scanned timestamp of each writer. Each writer has an order of its own. */
@@ -145,12 +145,12 @@ public final class InputHold {
 
     /** Called while the thread is paused. Records that arrive meanwhile are a backlog. */
     public void onPaused() {
-        onLoad();
+        onSnapshot();
         scansExisting = true;
     }
 
-    /** Called for a load that a running source has found. It is scanned like a backlog, but more files may be on their way. */
-    public void onLoad() {
+    /** Called for a snapshot that a running source has found. It is scanned like a backlog, but more files may be on their way. */
+    public void onSnapshot() {
         scan = Scan.FIRST;
         scanHeldMs = NONE;
     }
@@ -203,11 +203,11 @@ public final class InputHold {
         }
     }
 
-    /** Called for each scanned record that names a load. */
-    public void onScannedLoad(long offset, Snapshot load) {
-        if (load.number() > loadNumber && wait.hasProducers()) {
-            loadNumber = load.number();
-            serviceLoadOffset = load.isBounded() ? Long.MAX_VALUE : offset;
+    /** Called for each scanned record that names a snapshot. */
+    public void onScannedSnapshot(long offset, Snapshot snapshot) {
+        if (snapshot.number() > snapshotNumber && wait.hasProducers()) {
+            snapshotNumber = snapshot.number();
+            serviceSnapshotOffset = snapshot.isBounded() ? Long.MAX_VALUE : offset;
         }
     }
 
@@ -253,7 +253,7 @@ public final class InputHold {
     /** Called before a record of a producer is processed, if its timestamp can advance time. */
     public void onRecord(long offset, long timestampMs) {
         boolean isArrival = offset >= firstArrivalOffset;
-        boolean mayBeFollowed = isArrival || offset >= serviceLoadOffset;
+        boolean mayBeFollowed = isArrival || offset >= serviceSnapshotOffset;
         arrivals.onRecord(timestampMs, mayBeFollowed);
         newestMs = Math.max(newestMs, timestampMs);
         // The wait passes while the task works through what it has scanned, and more can arrive behind that meanwhile.

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Represents the processing graph of an application. It is created by a {@code StreamsBuilder}, or node by node with
  * {@code io.splashdam.streams.Topology}, to which nodes can still be added. An application runs an immutable
- * {@linkplain #snapshot snapshot} of it.
+ * {@linkplain #immutableCopy copy} of it.
  */
 public final class ProcessorTopology {
     private final Supplier<TopologyGraph> graph;
@@ -56,7 +56,7 @@ public final class ProcessorTopology {
     }
 
     /** Returns an immutable copy of the current state. */
-    public ProcessorTopology snapshot() {
+    public ProcessorTopology immutableCopy() {
         return new ProcessorTopology(graph());
     }
 

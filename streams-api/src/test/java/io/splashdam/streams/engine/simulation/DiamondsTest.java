@@ -93,7 +93,7 @@ class DiamondsTest {
     }
 
     static Pipeline pipeline(Topology topology, int partitions) {
-        ProcessorTopology nodes = topology.unwrap(ProcessorTopology.class).snapshot();
+        ProcessorTopology nodes = topology.unwrap(ProcessorTopology.class).immutableCopy();
         Pipeline pipeline = new Pipeline();
         pipeline.applications().put("app", nodes);
         nodes.sourceTopics().forEach(topic -> pipeline.partitions().put(topic, partitions));

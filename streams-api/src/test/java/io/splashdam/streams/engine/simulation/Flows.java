@@ -226,6 +226,6 @@ final class Flows {
                 }
             }
         }
-        return builder.build().unwrap(ProcessorTopology.class).snapshot();
+        return builder.build().unwrap(ProcessorTopology.class).immutableCopy();
     }
 }

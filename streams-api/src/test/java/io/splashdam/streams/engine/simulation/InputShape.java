@@ -40,8 +40,8 @@ record InputShape(Order order, long epochMs, long waitMs) {
         return new InputShape(order, epochMs(random, nowMs), InputWait.AUTOMATIC);
     }
 
-    /** Returns unsorted input for a {@link LoadingSource}, whose pauses exceed the short wait. */
-    static InputShape ofLoads(Random random, long nowMs) {
+    /** Returns unsorted input for a {@link SnapshotSource}, whose pauses exceed the short wait. */
+    static InputShape ofSnapshots(Random random, long nowMs) {
         Order order = Order.values()[1 + random.nextInt(Order.values().length - 1)];
         return new InputShape(
                 order, epochMs(random, nowMs), random.nextInt(4) == 0 ? InputWait.AUTOMATIC : InputWait.SHORT_MS);

@@ -24,8 +24,11 @@ class OrderSimulationTest {
     private static final int FEW_SEEDS = 4;
 
     private static final int SOAK_SEEDS = Soak.size(20_000);
-    private static final Set<Path> PATHS_OF_LOADS =
-            Set.of(Path.LOAD_AWAITED_BEYOND_THE_WAIT, Path.LOAD_ABORTED, Path.LOAD_CONTINUED, Path.FURTHER_LOAD);
+    private static final Set<Path> PATHS_OF_SNAPSHOTS = Set.of(
+            Path.SNAPSHOT_AWAITED_BEYOND_THE_WAIT,
+            Path.SNAPSHOT_ABORTED,
+            Path.SNAPSHOT_CONTINUED,
+            Path.FURTHER_SNAPSHOT);
 
     @Test
     @Tag("scaled")
@@ -50,14 +53,14 @@ class OrderSimulationTest {
     }
 
     @Test
-    void loadsOfASourceGiveTheResultsOfPlainLoops() {
-        assertThat(run(Simulation.FIRST_SEED_OF_LOADS, 8)).containsAll(PATHS_OF_LOADS);
+    void snapshotsOfASourceGiveTheResultsOfPlainLoops() {
+        assertThat(run(Simulation.FIRST_SEED_OF_SNAPSHOTS, 8)).containsAll(PATHS_OF_SNAPSHOTS);
     }
 
     @Test
     @Tag("soak")
-    void manyLoadsOfASourceGiveTheResultsOfPlainLoops() {
-        assertThat(run(Simulation.FIRST_SEED_OF_LOADS, Soak.size(5_000, 8))).containsAll(PATHS_OF_LOADS);
+    void manySnapshotsOfASourceGiveTheResultsOfPlainLoops() {
+        assertThat(run(Simulation.FIRST_SEED_OF_SNAPSHOTS, Soak.size(5_000, 8))).containsAll(PATHS_OF_SNAPSHOTS);
     }
 
     @Test

@@ -122,7 +122,7 @@ final class RandomChains {
     private void add(String id, StreamsBuilder builder, boolean isLate) {
         pipeline.description().add("end of " + id);
         pipeline.applications()
-                .put(id, builder.build().unwrap(ProcessorTopology.class).snapshot());
+                .put(id, builder.build().unwrap(ProcessorTopology.class).immutableCopy());
         if (isLate) {
             pipeline.announcements().late.add(id);
         }

@@ -421,7 +421,7 @@ final class RandomHolds {
         pipeline.applications()
                 .put(
                         "app" + (pipeline.applications().size() + 1),
-                        builder.build().unwrap(ProcessorTopology.class).snapshot());
+                        builder.build().unwrap(ProcessorTopology.class).immutableCopy());
         builder = new StreamsBuilder();
         tables.clear();
     }

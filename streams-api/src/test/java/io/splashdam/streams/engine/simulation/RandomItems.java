@@ -22,7 +22,7 @@ final class RandomItems {
     static Pipeline pipeline(Random random, Item.Kind kind, int partitions) {
         ProcessorTopology topology = ItemChain.topology(random, kind.name())
                 .unwrap(ProcessorTopology.class)
-                .snapshot();
+                .immutableCopy();
         Pipeline pipeline = new Pipeline();
         pipeline.applications().put("app", topology);
         pipeline.description().add("a chain of " + kind + " items");

@@ -101,7 +101,7 @@ final class RandomPipeline {
         pipeline.applications()
                 .put(
                         Pipeline.LOADER,
-                        builder.build().unwrap(ProcessorTopology.class).snapshot());
+                        builder.build().unwrap(ProcessorTopology.class).immutableCopy());
         pipeline.inputs().put(Pipeline.RAW, Pipeline.Kind.STREAM);
         pipeline.partitions().put(Pipeline.RAW, 1 + random.nextInt(5));
         pipeline.partitions().put(Pipeline.TIMED, partitions);

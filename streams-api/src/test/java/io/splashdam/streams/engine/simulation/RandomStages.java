@@ -225,7 +225,7 @@ final class RandomStages {
         String id = "app" + (pipeline.applications().size() + 1);
         describe("end of " + id);
         pipeline.applications()
-                .put(id, builder.build().unwrap(ProcessorTopology.class).snapshot());
+                .put(id, builder.build().unwrap(ProcessorTopology.class).immutableCopy());
         builder = new StreamsBuilder();
     }
 

@@ -72,6 +72,6 @@ final class RandomSwitch {
                 .mapValues(count -> count.toString())
                 .toStream()
                 .to("counts");
-        return builder.build().unwrap(ProcessorTopology.class).snapshot();
+        return builder.build().unwrap(ProcessorTopology.class).immutableCopy();
     }
 }

@@ -59,7 +59,7 @@ final class RandomTableJoins {
             addOperator(random.nextInt(joinsByKey ? 10 : 7));
         }
         pipeline.applications()
-                .put("app", builder.build().unwrap(ProcessorTopology.class).snapshot());
+                .put("app", builder.build().unwrap(ProcessorTopology.class).immutableCopy());
         return new Scenario(pipeline, inAnyOrder(), true, false, new Results(expected));
     }
 

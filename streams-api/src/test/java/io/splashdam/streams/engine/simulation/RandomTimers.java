@@ -122,7 +122,7 @@ final class RandomTimers {
         pipeline.outputs().put("results", hasWindows ? Pipeline.Kind.FINAL : Pipeline.Kind.STREAM);
         pipeline.partitions().put("results", 1);
         pipeline.applications()
-                .put("app", builder.build().unwrap(ProcessorTopology.class).snapshot());
+                .put("app", builder.build().unwrap(ProcessorTopology.class).immutableCopy());
     }
 
     private void addEnds(List<SourceRecord> input) {

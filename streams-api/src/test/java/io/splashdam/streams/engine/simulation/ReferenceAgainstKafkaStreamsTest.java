@@ -62,7 +62,7 @@ class ReferenceAgainstKafkaStreamsTest {
         for (int seed = FIRST; seed < FIRST + Integer.getInteger("reference.seeds", defaultCount); seed++) {
             Pipeline pipeline = pipeline(OperatorTree.topology(random(seed))
                     .unwrap(ProcessorTopology.class)
-                    .snapshot());
+                    .immutableCopy());
             List<SourceRecord> input = input(pipeline, seed);
             List<Message> expected = withoutFalseNulls(
                     runKafkaStreams(apache.topology(random(seed)), input).apply("out"));

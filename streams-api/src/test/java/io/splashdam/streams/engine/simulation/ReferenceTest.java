@@ -188,7 +188,7 @@ class ReferenceTest {
     private static Pipeline pipeline(StreamsBuilder builder) {
         Pipeline pipeline = new Pipeline();
         ProcessorTopology topology =
-                builder.build().unwrap(ProcessorTopology.class).snapshot();
+                builder.build().unwrap(ProcessorTopology.class).immutableCopy();
         pipeline.applications().put("app", topology);
         List.of("orders", "prices", "own", "records", "rows")
                 .forEach(topic -> pipeline.partitions().put(topic, PARTITIONS));

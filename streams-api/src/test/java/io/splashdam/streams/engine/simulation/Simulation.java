@@ -47,8 +47,8 @@ final class Simulation {
     /** The million seeds from this one have inputs that hold time, with real dates and in any {@linkplain InputShape order}. */
     static final long FIRST_SEED_WITH_INPUT_HOLDS = 400_000_000;
 
-    /** The million seeds from this one get their input from a {@link LoadingSource}. */
-    static final long FIRST_SEED_OF_LOADS = 410_000_000;
+    /** The million seeds from this one get their input from a {@link SnapshotSource}. */
+    static final long FIRST_SEED_OF_SNAPSHOTS = 410_000_000;
 
     /** The million seeds from this one have {@link RandomChains} with {@link OrderlyStops}. */
     static final long FIRST_SEED_OF_STOPS = 420_000_000;
@@ -73,7 +73,7 @@ final class Simulation {
     private final List<Deployment> deployments = new ArrayList<>();
     private final List<Deployment> unstarted = new ArrayList<>();
     private final Set<Path> paths = EnumSet.noneOf(Path.class);
-    private final boolean hasLoads;
+    private final boolean hasSnapshots;
     private final Disruption disruption;
 
     /** A fault happens in one of so many steps, or never if this is 0. */
@@ -85,7 +85,7 @@ final class Simulation {
     private long nowMs;
     private boolean hasHungWriter;
 
-    /** True if only the wait protects the input. It does not cover a load that has begun before a task starts. */
+    /** True if only the wait protects the input. It does not cover a snapshot that has begun before a task starts. */
     private boolean arrivesUnsorted;
 
     /** @param seed negative for other serdes than Kafka's: chains of items if it is even, and otherwise kept texts */
@@ -99,11 +99,11 @@ final class Simulation {
         // The first numbers of generators with neighbouring seeds are similar.
         random = new Random(new SplittableRandom(seed).nextLong());
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
-        hasLoads = isAmong(seed, FIRST_SEED_OF_LOADS);
+        hasSnapshots = isAmong(seed, FIRST_SEED_OF_SNAPSHOTS);
         boolean hasStops = isAmong(seed, FIRST_SEED_OF_STOPS);
-        if (hasLoads) {
-            // A load promises the results of a backlog.
-            InputShape shape = InputShape.ofLoads(random, nowMs);
+        if (hasSnapshots) {
+            // A snapshot promises the results of a backlog.
+            InputShape shape = InputShape.ofSnapshots(random, nowMs);
             scenario = first(() -> scenarioWithInputHolds(clock, shape), each -> !each.isLive());
         } else if (hasStops) {
             InputShape shape = InputShape.ofStops(random, nowMs);
@@ -156,8 +156,8 @@ final class Simulation {
                 .forEach(unstarted::add);
         deployments.removeAll(unstarted);
         followAnnouncements();
-        if (hasLoads) {
-            disruption = new LoadingSource(scenario, log, random, clock, paths);
+        if (hasSnapshots) {
+            disruption = new SnapshotSource(scenario, log, random, clock, paths);
         } else {
             disruption =
                     hasStops ? new OrderlyStops(pipeline, deployments, log, random, clock, paths) : Disruption.NONE;
@@ -232,7 +232,7 @@ final class Simulation {
     }
 
     private void runWithFaults() {
-        List<SourceRecord> input = hasLoads ? List.of() : scenario.input();
+        List<SourceRecord> input = hasSnapshots ? List.of() : scenario.input();
         Deque<SourceRecord> left = new ArrayDeque<>(input);
         if (arrivesUnsorted) {
             for (int steps = 0; steps < START_STEPS; steps++) {
@@ -332,7 +332,7 @@ final class Simulation {
         List<String> lines = new ArrayList<>(pipeline.description());
         lines.add("%s, %s log, fault interval %d, partitions %s"
                 .formatted(
-                        hasLoads ? "loads" : scenario.isLive() ? "live" : "backlog",
+                        hasSnapshots ? "snapshots" : scenario.isLive() ? "live" : "backlog",
                         log.isRemote() ? "remote" : "embedded",
                         faultInterval,
                         pipeline.partitions()));

@@ -99,7 +99,7 @@ class CrashTest {
 
     /** Runs until everything is read and committed (true) or a crash (false). */
     private static boolean run(MemoryLog log, Map<TaskId, StateBackend> kept, Random random, boolean isCaching) {
-        ProcessorTopology topology = wordCount().unwrap(ProcessorTopology.class).snapshot();
+        ProcessorTopology topology = wordCount().unwrap(ProcessorTopology.class).immutableCopy();
         TaskPlan taskPlan = TaskPlan.of(topology, log::partitionCount);
         EngineConfig config = new EngineConfig(
                 "app", new DefaultSerdes(null, null), OffsetReset.EARLIEST, isCaching ? 1 << 20 : 0, 1 << 20);

@@ -120,9 +120,9 @@ class InputHoldTest {
     }
 
     @Test
-    void taskThatWorksThroughALoadFindsWhatArrivesBehindItWithinTheWait() {
+    void taskThatWorksThroughASnapshotFindsWhatArrivesBehindItWithinTheWait() {
         start(CommitMetadata.NONE);
-        hold.onLoad();
+        hold.onSnapshot();
         scan(LongStream.range(0, 100).map(i -> YESTERDAY_MS + 10_000 + i).toArray());
 
         run(1_000, any -> process(YESTERDAY_MS + 10_000 + offset));

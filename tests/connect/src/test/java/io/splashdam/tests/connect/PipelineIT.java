@@ -45,7 +45,7 @@ class PipelineIT extends WithPlugins {
                 class Job {
                     public static void main(String[] args) throws Exception {
                         var splashdam = Splashdam.open(Path.of("data")).closeOnExit();
-                        Pipeline.load(Path.of("p.properties")).build(Embedded.on(splashdam)).run();
+                        Pipeline.read(Path.of("p.properties")).build(Embedded.on(splashdam)).run();
                         System.exit(7);
                     }
                 }

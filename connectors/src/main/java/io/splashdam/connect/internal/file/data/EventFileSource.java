@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class EventFileSource implements Source {
     private static final Logger log = LoggerFactory.getLogger(EventFileSource.class);
 
-    /** If a file has grown by this much since it was last read, its new lines are a load. */
-    private static final long MIN_LOAD_BYTES = 64 << 10;
+    /** If a file has grown by this much since it was last read, its new lines are a snapshot. */
+    private static final long MIN_SNAPSHOT_BYTES = 64 << 10;
 
     private final DataFileOptions files;
     private final FileWatch watch;
@@ -60,7 +60,7 @@ public final class EventFileSource implements Source {
     /** The files that are moved after the next commit. */
     private final Set<String> finished = new HashSet<>();
 
-    /** The files that belong to the present load, and have not settled yet. */
+    /** The files that belong to the present snapshot, and have not settled yet. */
     private final Set<String> awaited = new HashSet<>();
 
     /** Reads the first of the pending files. */
@@ -80,7 +80,7 @@ public final class EventFileSource implements Source {
     private boolean isStarting = true;
 
     private boolean isOpen;
-    private boolean isLoading;
+    private boolean isInSnapshot;
     private boolean hasEnded;
 
     public EventFileSource(DataFileOptions files, Map<String, String> committed, Runnable wakeUp) throws IOException {
@@ -107,7 +107,7 @@ public final class EventFileSource implements Source {
             scan();
         }
         if (hasBacklog()) {
-            output.beginLoad();
+            output.beginSnapshot();
         }
         CountingOutput counted = new CountingOutput(output);
         long limit = Math.max(1, maxBytes);
@@ -217,7 +217,7 @@ public final class EventFileSource implements Source {
         }
         unfinished.keySet().retainAll(listing.byName().keySet());
         doubtful.keySet().retainAll(listing.byName().keySet());
-        isLoading = isStarting;
+        isInSnapshot = isStarting;
         boolean admitsNewFiles = true;
         Set<String> unsettled = new HashSet<>();
         for (DataFile file : listing.files()) {
@@ -236,13 +236,13 @@ public final class EventFileSource implements Source {
             } else if (admitsNewFiles && isReady(file)) {
                 offsets.put(file.name(), FilePosition.unread(file));
                 pending.add(file);
-                isLoading = true;
+                isInSnapshot = true;
             } else {
                 // The new files after this one wait too, so that they are read in the order of their paths.
                 admitsNewFiles = false;
             }
         }
-        if (awaited.isEmpty() && isLoading) {
+        if (awaited.isEmpty() && isInSnapshot) {
             awaited.addAll(unsettled);
         }
         awaited.retainAll(unsettled);
@@ -252,7 +252,7 @@ public final class EventFileSource implements Source {
         }
     }
 
-    /** A new file has to settle, so that it is one load, or is recognized as a moved file. One that keeps growing is followed. */
+    /** A new file has to settle, so that it is one snapshot, or is recognized as a moved file. One that keeps growing is followed. */
     private boolean isReady(DataFile file) {
         return isStarting || file.quietMs() >= files.settleMs() || file.ageMs() >= watch.patienceMs();
     }
@@ -261,7 +261,7 @@ public final class EventFileSource implements Source {
         if (isStarting || file.quietMs() >= files.settleMs() || editedMs(file.name()) >= watch.patienceMs()) {
             offsets.onOverwritten(file);
             pending.add(file);
-            isLoading = true;
+            isInSnapshot = true;
         }
     }
 
@@ -281,10 +281,10 @@ public final class EventFileSource implements Source {
                         file.name());
             }
             pending.add(file);
-            isLoading |= awaited.contains(file.name())
+            isInSnapshot |= awaited.contains(file.name())
                     || !position.hasRecords()
                     || position.length() == 0
-                    || file.size() - position.length() >= MIN_LOAD_BYTES;
+                    || file.size() - position.length() >= MIN_SNAPSHOT_BYTES;
         } else if (file.quietMs() >= watch.patienceMs() && files.readsLastLine(file)) {
             warnOnce(file.name() + " is incomplete. A service reads its rest when it is complete");
         }
@@ -339,8 +339,8 @@ public final class EventFileSource implements Source {
         }
         if (result == Result.UNFINISHED) {
             unfinished.put(file.name(), file);
-            if (isLoading && !files.readsLastLine(file) && file.ageMs() < watch.patienceMs()) {
-                // The last line belongs to the load. It would be late if windows closed before it.
+            if (isInSnapshot && !files.readsLastLine(file) && file.ageMs() < watch.patienceMs()) {
+                // The last line belongs to the snapshot. It would be late if windows closed before it.
                 awaited.add(file.name());
             }
         }
@@ -411,7 +411,7 @@ public final class EventFileSource implements Source {
         if (files.isOnce()) {
             return !hasEnded || offsets.hasChanges();
         }
-        return isStarting || (isLoading && !pending.isEmpty()) || !awaited.isEmpty();
+        return isStarting || (isInSnapshot && !pending.isEmpty()) || !awaited.isEmpty();
     }
 
     @Override

@@ -68,9 +68,9 @@ final class KnownRecords {
         Arrays.fill(rows, new long[0]);
         this.nexts = new int[hashes.length];
         this.firsts = new int[Integer.highestOneBit(Math.max(1, hashes.length)) * 4];
-        load(ids.sinceMs(), writer, history);
+        read(ids.sinceMs(), writer, history);
         // The time is only a hint, because a clock can be set back.
-        load(0, writer, history);
+        read(0, writer, history);
         lines.forEach(this::addLine);
         link();
     }
@@ -81,7 +81,7 @@ final class KnownRecords {
         return text == null || text.isEmpty() ? -1 : Long.parseLong(text, Span.RADIX);
     }
 
-    private void load(long fromMs, WriterId writer, SourceHistory history) {
+    private void read(long fromMs, WriterId writer, SourceHistory history) {
         if (missingCount == 0) {
             return;
         }

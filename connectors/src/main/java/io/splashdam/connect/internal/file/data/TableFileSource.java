@@ -164,7 +164,7 @@ public final class TableFileSource implements Source {
                 new Attempt(kind, listing.files().stream().map(DataFile::stamp).toList());
         if (!attempt.equals(lastAttempt)) {
             lastAttempt = attempt;
-            output.beginLoad();
+            output.beginSnapshot();
             watch.onChecked(READING_COST
                     * listing.files().stream().mapToLong(DataFile::size).sum());
             reading = new TableReading(files, listing, present, kind, offsets, comparison);

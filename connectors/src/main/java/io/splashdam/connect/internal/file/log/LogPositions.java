@@ -51,7 +51,7 @@ public final class LogPositions {
         for (Map.Entry<String, String> entry : committed.entrySet()) {
             if (entry.getKey().equals(earlier) || entry.getKey().startsWith(earlier + "\t")) {
                 String key = name + entry.getKey().substring(earlier.length());
-                parsed.load(key, entry.getValue());
+                parsed.read(key, entry.getValue());
                 if (!earlier.equals(name)) {
                     parsed.changes.put(entry.getKey(), null);
                     parsed.changes.put(key, entry.getValue());
@@ -100,7 +100,7 @@ public final class LogPositions {
         return kept;
     }
 
-    private void load(String key, String value) throws IOException {
+    private void read(String key, String value) throws IOException {
         if (isProperty(key)) {
             properties.put(key, value);
             return;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which files of a log are read next, and opens them: the rotated files with unread content, oldest first, and
- * then the active file. An instance is used for one {@link LogSnapshot}.
+ * then the active file. An instance is used for one {@link LogView}.
  *
  * <p>A scan changes only a copy of the positions. If the log was rotated during the scan, the caller discards it.
  */
@@ -37,7 +37,7 @@ final class LogScan {
     /** True if the last line needs no line end, because the source ends there. */
     private final boolean isOnce;
 
-    private final LogSnapshot snapshot;
+    private final LogView view;
     private final LogPositions positions;
     private final LogIdentity identity;
     private final RotationTimers timers;
@@ -45,23 +45,23 @@ final class LogScan {
     private final List<String> warnings = new ArrayList<>();
     private boolean isRewritten;
 
-    LogScan(LogOptions tail, boolean isOnce, LogSnapshot snapshot, LogPositions committed, RotationTimers timers)
+    LogScan(LogOptions tail, boolean isOnce, LogView view, LogPositions committed, RotationTimers timers)
             throws IOException {
         this.tail = tail;
         this.isOnce = isOnce;
-        this.snapshot = snapshot;
+        this.view = view;
         this.positions = committed.copy();
-        this.identity = new LogIdentity(snapshot.listing(), positions);
+        this.identity = new LogIdentity(view.listing(), positions);
         this.timers = timers;
     }
 
     /**
      * Selects the files. Returns true if they include everything that is unread, and false if another scan must follow.
      *
-     * @throws RetriableFailure if a file was renamed or deleted since the snapshot
+     * @throws RetriableFailure if a file was renamed or deleted since the view
      */
     boolean run(long nowMs) throws IOException {
-        LogListing listing = snapshot.listing();
+        LogListing listing = view.listing();
         positions.setRealPaths(listing.realPaths());
         identity.followCopies(tail.path().toAbsolutePath());
         if (positions.setGlobs(tail.rotatedFiles())) {
@@ -70,7 +70,7 @@ final class LogScan {
         List<LogFile> rotated = rotatedFiles(listing);
         timers.update(rotated, nowMs);
         for (int i = 0; i < rotated.size(); i++) {
-            boolean hasSuccessor = snapshot.activeContent().length() > 0
+            boolean hasSuccessor = view.activeContent().length() > 0
                     || rotated.subList(i + 1, rotated.size()).stream()
                             .anyMatch(later -> later.hasContent() && !isDone(later));
             if (pending.size() == MAX_OPEN_FILES || !selectRotated(rotated.get(i), hasSuccessor)) {
@@ -80,7 +80,7 @@ final class LogScan {
         LogFile active = listing.active();
         // Without an active file, the directory may not be mounted. No position expires then.
         if (active != null) {
-            if (mayBecomeCopy(active, snapshot.activeContent()) && !timers.isActiveSettled(active)) {
+            if (mayBecomeCopy(active, view.activeContent()) && !timers.isActiveSettled(active)) {
                 return false;
             }
             selectActive(active);
@@ -98,7 +98,7 @@ final class LogScan {
         Stream<LogFile> renamed = listing.renamed().stream().filter(file -> identity.keyOf(file) != null);
         List<LogFile> all = LogFile.oldestFirst(
                 Stream.concat(listing.rotated().stream(), renamed).toList());
-        boolean isActiveEmpty = snapshot.activeContent().length() == 0;
+        boolean isActiveEmpty = view.activeContent().length() == 0;
         return all.stream()
                 .filter(file -> file.hasContent()
                         || (isActiveEmpty && !file.hasGzipName() && file.equals(all.get(all.size() - 1))))
@@ -192,7 +192,7 @@ final class LogScan {
         if (original == null) {
             return false;
         }
-        if (original.equals(snapshot.listing().active()) || identity.keyOf(original) != null) {
+        if (original.equals(view.listing().active()) || identity.keyOf(original) != null) {
             // It may instead be an earlier file with the same lines, whose position must not expire.
             isFinished(file, content, sample);
         }
@@ -230,7 +230,7 @@ final class LogScan {
 
     private void selectActive(LogFile file) throws IOException {
         // logrotate creates the file before it sets its owner.
-        if (!snapshot.isActiveReadable()) {
+        if (!view.isActiveReadable()) {
             return;
         }
         try (TextFile content = file.open()) {
@@ -250,8 +250,7 @@ final class LogScan {
         if (read.position() == 0) {
             return;
         }
-        boolean isRotated =
-                snapshot.listing().rotated().stream().anyMatch(file -> previous.equals(identity.keyOf(file)));
+        boolean isRotated = view.listing().rotated().stream().anyMatch(file -> previous.equals(identity.keyOf(file)));
         positions.repeats().onNewFile(isRotated);
         isRewritten = !isRotated;
         if (isRewritten) {
@@ -271,7 +270,7 @@ final class LogScan {
 
     private void select(String key, LogFile file, boolean isComplete) throws IOException {
         positions.put(key, positions.of(key).with(State.READING));
-        pending.add(new PendingFile(key, file, snapshot.open(file), isComplete));
+        pending.add(new PendingFile(key, file, view.open(file), isComplete));
     }
 
     private void expireUnassigned(long nowMs) {

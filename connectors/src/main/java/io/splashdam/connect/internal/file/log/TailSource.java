@@ -38,8 +38,8 @@ public final class TailSource implements Source {
     /** How often the source looks for late writes to rotated files while it reads the active file. */
     private static final long SCAN_INTERVAL_MS = 1000;
 
-    /** If a file that is being followed has grown by this much since the last poll, its new lines are a load. */
-    private static final long MIN_LOAD_BYTES = 64 << 10;
+    /** If a file that is being followed has grown by this much since the last poll, its new lines are a snapshot. */
+    private static final long MIN_SNAPSHOT_BYTES = 64 << 10;
 
     private final LogOptions tail;
     private final boolean isOnce;
@@ -49,7 +49,7 @@ public final class TailSource implements Source {
     private final Deque<PendingFile> pending = new ArrayDeque<>();
     private LogPositions positions;
     private @Nullable OpenFile current;
-    private @Nullable LogSnapshot scanned;
+    private @Nullable LogView scanned;
     private long scannedAtMs;
     private boolean hasSelectedAll;
     private List<String> warnings = List.of();
@@ -63,8 +63,8 @@ public final class TailSource implements Source {
         boolean isAtEnd;
         long replacedSinceMs = -1;
 
-        /** The position up to which the file belongs to the present load, or 0 while it is only followed. */
-        long loadEnd;
+        /** The position up to which the file belongs to the present snapshot, or 0 while it is only followed. */
+        long snapshotEnd;
 
         OpenFile(PendingFile selected, RecordReader reader) {
             this.key = selected.key();
@@ -99,8 +99,8 @@ public final class TailSource implements Source {
         if (positions.all().isEmpty() || positions.repeats().isFound()) {
             return positions.repeats().isFound();
         }
-        try (LogSnapshot snapshot = new LogSnapshot(tail, positions)) {
-            LogScan scan = new LogScan(tail, true, snapshot, positions, new RotationTimers(0));
+        try (LogView view = new LogView(tail, positions)) {
+            LogScan scan = new LogScan(tail, true, view, positions, new RotationTimers(0));
             scan.run(tail.clock().millis());
             RepeatedRecords repeats = scan.positions().repeats();
             if (scan.isRewritten()) {
@@ -118,7 +118,7 @@ public final class TailSource implements Source {
         if (isScanDue(nowMs)) {
             scan(nowMs);
         }
-        beginLoadIfFound(output);
+        beginSnapshotIfFound(output);
         long left = Math.max(1, maxBytes);
         for (OpenFile open = current; open != null && left > 0; open = current) {
             left -= read(open, positions.repeats().watching(output), left);
@@ -131,18 +131,18 @@ public final class TailSource implements Source {
         return hasBacklog();
     }
 
-    /** Begins a load if there is a new file or much new content. Lines that are appended later do not prolong the load. */
-    private void beginLoadIfFound(SourceOutput output) throws IOException {
+    /** Begins a snapshot if there is a new file or much new content. Lines that are appended later do not prolong the snapshot. */
+    private void beginSnapshotIfFound(SourceOutput output) throws IOException {
         OpenFile open = current;
         if (open == null) {
             return;
         }
         long storedBytes = open.reader.file().storedBytes();
-        if (open.loadEnd == 0 && storedBytes - open.reader.position() >= MIN_LOAD_BYTES) {
-            open.loadEnd = storedBytes;
+        if (open.snapshotEnd == 0 && storedBytes - open.reader.position() >= MIN_SNAPSHOT_BYTES) {
+            open.snapshotEnd = storedBytes;
         }
         if (hasBacklog()) {
-            output.beginLoad();
+            output.beginSnapshot();
         }
     }
 
@@ -163,26 +163,26 @@ public final class TailSource implements Source {
     }
 
     private void scan(long nowMs) throws IOException {
-        try (LogSnapshot snapshot = new LogSnapshot(tail, positions)) {
+        try (LogView view = new LogView(tail, positions)) {
             OpenFile open = current;
-            if (open != null && snapshot.listing().all().noneMatch(open.file::isSameFile)) {
-                List<TailPosition> copies = shorterCopies(open, snapshot);
-                snapshot.validate();
+            if (open != null && view.listing().all().noneMatch(open.file::isSameFile)) {
+                List<TailPosition> copies = shorterCopies(open, view);
+                view.validate();
                 copies.forEach(positions::add);
                 scannedAtMs = nowMs;
-                continueUnlisted(open, snapshot, nowMs);
+                continueUnlisted(open, view, nowMs);
                 return;
             }
-            LogScan scan = new LogScan(tail, isOnce, snapshot, positions, timers);
+            LogScan scan = new LogScan(tail, isOnce, view, positions, timers);
             boolean isAll = scan.run(nowMs);
-            snapshot.validate();
+            view.validate();
             hasSelectedAll = isAll;
             positions = scan.positions();
             pending.addAll(scan.pending());
-            scanned = snapshot;
+            scanned = view;
             scannedAtMs = nowMs;
             warnOnce(scan.warnings());
-            watchActiveFile(snapshot.listing());
+            watchActiveFile(view.listing());
         } catch (RetriableFailure e) {
             log.debug("{}; the next poll scans the log again", e.getMessage());
             return;
@@ -198,8 +198,8 @@ public final class TailSource implements Source {
     }
 
     /** Keeps reading a file that was deleted or moved away while it was open, until the program writes to another one. */
-    private void continueUnlisted(OpenFile open, LogSnapshot snapshot, long nowMs) throws IOException {
-        List<LogFile> successors = withNewContent(snapshot.listing().all());
+    private void continueUnlisted(OpenFile open, LogView view, long nowMs) throws IOException {
+        List<LogFile> successors = withNewContent(view.listing().all());
         if (open.replacedSinceMs < 0 && !successors.isEmpty()) {
             open.replacedSinceMs = nowMs;
         }
@@ -232,10 +232,10 @@ public final class TailSource implements Source {
      * Returns positions for the copies that were made of a deleted file before its last lines were written. A short copy
      * can only be distinguished from a later file with the same header while the original is still open.
      */
-    private List<TailPosition> shorterCopies(OpenFile open, LogSnapshot snapshot) throws IOException {
+    private List<TailPosition> shorterCopies(OpenFile open, LogView view) throws IOException {
         TailPosition read = positions.of(open.key);
         List<TailPosition> copies = new ArrayList<>();
-        for (LogFile file : withNewContent(snapshot.listing().rotated().stream())) {
+        for (LogFile file : withNewContent(view.listing().rotated().stream())) {
             try (TextFile content = file.open()) {
                 Fingerprint sample = Fingerprint.sample(content);
                 // Only a gzip file shows that it is complete. Another file may be an unfinished copy of a later one.
@@ -274,17 +274,16 @@ public final class TailSource implements Source {
         boolean isFollowed = current != null && current.reader.equals(reader);
         OpenFile opened = new OpenFile(pending.remove(), reader);
         if (!isFollowed) {
-            opened.loadEnd = reader.file().isCompressed()
+            opened.snapshotEnd = reader.file().isCompressed()
                     ? Long.MAX_VALUE
                     : reader.file().storedBytes();
         }
         current = opened;
         // The beginning of the active file may be a header that it has again after it was copied and truncated. The
         // reader would not notice that, so it reads only what the file contained at the scan.
-        LogSnapshot snapshot = scanned;
-        boolean isActive =
-                snapshot != null && next.file().equals(snapshot.listing().active());
-        reader.file().limitTo(snapshot != null && isActive ? snapshot.activeContent() : null);
+        LogView view = scanned;
+        boolean isActive = view != null && next.file().equals(view.listing().active());
+        reader.file().limitTo(view != null && isActive ? view.activeContent() : null);
     }
 
     /** Returns the open reader if it is at the right position of the same file, and otherwise replaces it. */
@@ -323,8 +322,8 @@ public final class TailSource implements Source {
             positions.put(open.key, positions.of(open.key).advancedTo(reader));
         }
         open.isAtEnd = result == Result.END;
-        if (open.isAtEnd || reader.position() >= open.loadEnd) {
-            open.loadEnd = 0;
+        if (open.isAtEnd || reader.position() >= open.snapshotEnd) {
+            open.snapshotEnd = 0;
         }
         if (result == Result.CHANGED) {
             log.info("{} was truncated after line {}", name, reader.line() - 1);
@@ -340,7 +339,7 @@ public final class TailSource implements Source {
         if (isOnce) {
             return !hasSelectedAll || current != null;
         }
-        return !pending.isEmpty() || (current != null && current.loadEnd > 0);
+        return !pending.isEmpty() || (current != null && current.snapshotEnd > 0);
     }
 
     @Override

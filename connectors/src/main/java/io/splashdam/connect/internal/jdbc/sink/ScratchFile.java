@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Gives a load an empty copy of a sink's table in a temporary file of SQLite (ADR 209). The real file is only read. Sinks that
+ * Gives a benchmark an empty copy of a sink's table in a temporary file of SQLite (ADR 209). The real file is only read. Sinks that
  * share a real file also share the temporary one. Owned by the thread of the command.
  */
 public final class ScratchFile implements ScratchTarget {

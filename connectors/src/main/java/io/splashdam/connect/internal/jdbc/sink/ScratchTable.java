@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Gives a load an empty copy of a sink's table in the same schema, and a table of offsets of its own (ADR 209). Neither table
- * refers to a real object, so a killed load leaves nothing that affects real runs. Owned by the thread of the command.
+ * Gives a benchmark an empty copy of a sink's table in the same schema, and a table of offsets of its own (ADR 209). Neither table
+ * refers to a real object, so a killed benchmark leaves nothing that affects real runs. Owned by the thread of the command.
  */
 public final class ScratchTable implements ScratchTarget {
     private final JdbcSinkOptions real;
@@ -21,7 +21,7 @@ public final class ScratchTable implements ScratchTarget {
     private final SinkConnector connector;
     private final String nameInSchema;
 
-    /** The names depend only on the id of the sink, so that the next load finds the tables of a killed one. */
+    /** The names depend only on the id of the sink, so that the next benchmark finds the tables of a killed one. */
     public ScratchTable(JdbcSinkOptions real, String id, Function<JdbcSinkOptions, SinkConnector> connectors) {
         this.real = real;
         this.nameInSchema = "splashdam_perf_" + TableName.hash(id);

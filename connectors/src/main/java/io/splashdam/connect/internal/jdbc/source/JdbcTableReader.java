@@ -111,7 +111,7 @@ public final class JdbcTableReader implements Source {
         SourceOutput output = writer.marking(target);
         try {
             if (rows == null && !isDeleting && isDue()) {
-                output.beginLoad();
+                output.beginSnapshot();
                 beginTransaction();
                 beginScan();
             }

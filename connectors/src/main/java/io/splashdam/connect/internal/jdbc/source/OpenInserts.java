@@ -11,7 +11,7 @@ interface OpenInserts {
     /** This is a minute with the default of {@code poll.interval.ms}. */
     int POLLS_BEFORE_WARNING = 600;
 
-    /** A user watches a run or a first load that waits. */
+    /** A user watches a run or a first snapshot that waits. */
     int POLLS_BEFORE_WARNING_AT_START = 30;
 
     /** Returns null if the open transactions cannot be observed. */

@@ -100,7 +100,7 @@ class HttpSourceIT {
                 directory.resolve("large.json"),
                 ("{\"id\":\"big\",\"note\":\"" + "x".repeat(500) + "\"}\n").repeat(3_000));
         try (var log = Splashdam.inMemory(Map.of("console.listener", hook.address()));
-                var pipeline = Pipeline.load(file).build(Embedded.on(log))) {
+                var pipeline = Pipeline.read(file).build(Embedded.on(log))) {
             assertThat(hook.post("{\"id\":0}")).startsWith("503 ").contains("when its pipeline has started");
             pipeline.serve();
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kills a pipeline that loads PostgreSQL in batches that are large enough for {@code COPY}. The input has repeated keys, deletions
+ * Kills a pipeline that writes to PostgreSQL in batches that are large enough for {@code COPY}. The input has repeated keys, deletions
  * and bad rows. After each kill, the table must have the result of the records before its stored offset. The options are
  * {@code -Dkill.rounds=30 -Dkill.seed=N}.
  */

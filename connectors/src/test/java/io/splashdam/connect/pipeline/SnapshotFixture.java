@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Has the files, topics and checks for tests of the start of a pipeline. */
 @Timeout(120)
-abstract class LoadFixture {
+abstract class SnapshotFixture {
     static final int ORDERS = 10_000;
 
     @TempDir
@@ -84,7 +84,7 @@ abstract class LoadFixture {
                 .to("matches");
     }
 
-    /** Returns a source that commits its first records in a load, and continues that load only when it may end. */
+    /** Returns a source that commits its first records in a snapshot, and continues that snapshot only when it may end. */
     static SourceConnector unfinished(SourceConnector connector, AtomicBoolean mayEnd) {
         return context -> {
             Source source = connector.open(context);

@@ -9,18 +9,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Follows the loads that the sources of one pipeline record in {@code ID-splashdam-records}. Used by one thread at a time. */
-public final class LoadLog {
+/** Follows the snapshots that the sources of one pipeline record in {@code ID-splashdam-records}. Used by one thread at a time. */
+public final class SnapshotLog {
     private final LogClient logClient;
 
     private final TopicPartition partition;
-    private final Map<String, LoadState> bySource = new HashMap<>();
+    private final Map<String, SnapshotState> bySource = new HashMap<>();
     private long nextOffset;
 
     /** False if an open transaction has hidden entries from the last {@link #refresh}. */
     private boolean isComplete;
 
-    public LoadLog(LogClient logClient, String pipeline) {
+    public SnapshotLog(LogClient logClient, String pipeline) {
         this.logClient = logClient;
 
         this.partition = new TopicPartition(pipeline + CompactedTopic.PIPELINE_SUFFIX, 0);
@@ -47,10 +47,10 @@ public final class LoadLog {
             while (nextOffset < reader.endOffset()) {
                 long next = reader.read(nextOffset, (timestampMs, key, keyAt, keyLength, value, valueAt, length) -> {
                     String name = new String(key, keyAt, keyLength, UTF_8);
-                    if (name.startsWith(LoadState.KEY_PREFIX)) {
+                    if (name.startsWith(SnapshotState.KEY_PREFIX)) {
                         bySource.put(
-                                name.substring(LoadState.KEY_PREFIX.length()),
-                                LoadState.parse(length < 0 ? null : new String(value, valueAt, length, UTF_8)));
+                                name.substring(SnapshotState.KEY_PREFIX.length()),
+                                SnapshotState.parse(length < 0 ? null : new String(value, valueAt, length, UTF_8)));
                     }
                 });
                 nextOffset = next == ChangelogReader.DELETED ? reader.beginningOffset() : next;
@@ -58,19 +58,19 @@ public final class LoadLog {
         }
     }
 
-    /** Returns true if the latest load of a source has records, but no end. */
+    /** Returns true if the latest snapshot of a source has records, but no end. */
     public boolean isOpen(String source) {
-        return bySource.getOrDefault(source, LoadState.NONE).isOpen();
+        return bySource.getOrDefault(source, SnapshotState.NONE).isOpen();
     }
 
     /**
-     * Returns the state of a load, or of a later load of its source. A load that this log does not know has ended, as
+     * Returns the state of a snapshot, or of a later snapshot of its source. A snapshot that this log does not know has ended, as
      * when its records have been copied from another cluster.
      *
-     * @param load has a committed record that was read before the last {@link #refresh}
+     * @param snapshot has a committed record that was read before the last {@link #refresh}
      */
-    public LoadState state(Snapshot load) {
-        LoadState latest = bySource.getOrDefault(load.origin().source(), LoadState.NONE);
-        return latest.number() >= load.number() ? latest : new LoadState(load.number(), 0, !isComplete);
+    public SnapshotState state(Snapshot snapshot) {
+        SnapshotState latest = bySource.getOrDefault(snapshot.origin().source(), SnapshotState.NONE);
+        return latest.number() >= snapshot.number() ? latest : new SnapshotState(snapshot.number(), 0, !isComplete);
     }
 }

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two processes that start one pipeline take the same steps. */
-class LoadInTwoProcessesIT extends LoadFixture {
+class SnapshotInTwoProcessesIT extends SnapshotFixture {
     /** The second process stands by for the source of the orders, and has tasks with a backlog of refunds. */
     @ParameterizedTest
     @CsvSource({"table, false", "stream, true"})
@@ -93,9 +93,9 @@ class LoadInTwoProcessesIT extends LoadFixture {
         secondProcessWaitsForTheSourceOfTheFirst(way, isEnding);
     }
 
-    /** Only the second process finds an open load. The first one waits until the tasks of both have read the shops. */
+    /** Only the second process finds an open snapshot. The first one waits until the tasks of both have read the shops. */
     @Test
-    void processThatStartsDuringTheLoadOfRowsProcessesThemToo() throws Exception {
+    void processThatStartsDuringTheSnapshotOfRowsProcessesThemToo() throws Exception {
         Path file = Files.writeString(directory.resolve("all.csv"), "id,at,note\n");
         append(file, 0, 100);
         var source = LogFiles.of(file).as(CsvLines.of("id"));

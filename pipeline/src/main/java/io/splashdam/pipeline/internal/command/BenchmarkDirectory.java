@@ -14,20 +14,20 @@ import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds the temporary directory of a load. Its lock tells it from that of a killed load. Owned by the thread of the command. */
-final class LoadDirectory implements Closeable {
+/** Holds the temporary directory of a benchmark. Its lock tells it from that of a killed benchmark. Owned by the thread of the command. */
+final class BenchmarkDirectory implements Closeable {
     private static final String PREFIX = "splashdam-perf-";
-    private static final String LOCK = "load.lock";
+    private static final String LOCK = "benchmark.lock";
 
-    private static final Logger log = LoggerFactory.getLogger(LoadDirectory.class);
+    private static final Logger log = LoggerFactory.getLogger(BenchmarkDirectory.class);
 
     private final Path path;
     private final FileChannel lockFile;
 
-    /** Deletes the directories of killed loads in the parent, and creates a new one. */
-    LoadDirectory(Path parent) throws IOException {
+    /** Deletes the directories of killed benchmarks in the parent, and creates a new one. */
+    BenchmarkDirectory(Path parent) throws IOException {
         try (DirectoryStream<Path> earlier = Files.newDirectoryStream(parent, PREFIX + "*")) {
-            earlier.forEach(LoadDirectory::deleteIfAbandoned);
+            earlier.forEach(BenchmarkDirectory::deleteIfAbandoned);
         }
         this.path = Files.createTempDirectory(parent, PREFIX);
         this.lockFile = FileChannel.open(path.resolve(LOCK), CREATE_NEW, WRITE);

@@ -10,26 +10,26 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the load that a thread reads once in each partition of an output. A later application that extracts event times
- * can then wait for that load (ADR 177). Owned by the task's thread.
+ * Names the snapshot that a thread reads once in each partition of an output. A later application that extracts event times
+ * can then wait for that snapshot (ADR 177). Owned by the task's thread.
  */
-final class PassedLoad {
-    private final Supplier<@Nullable Snapshot> latestLoad;
+final class PassedSnapshot {
+    private final Supplier<@Nullable Snapshot> latestSnapshot;
     private final BitSet namedPartitions = new BitSet();
     private @Nullable Snapshot named;
 
-    PassedLoad(Supplier<@Nullable Snapshot> latestLoad) {
-        this.latestLoad = latestLoad;
+    PassedSnapshot(Supplier<@Nullable Snapshot> latestSnapshot) {
+        this.latestSnapshot = latestSnapshot;
     }
 
     /** Returns the headers for the next record of a partition, which is negative if it is unknown. */
     List<Header> addTo(List<Header> headers, int partition) {
-        Snapshot load = latestLoad.get();
-        if (load == null) {
+        Snapshot snapshot = latestSnapshot.get();
+        if (snapshot == null) {
             return headers;
         }
-        if (!load.equals(named)) {
-            named = load;
+        if (!snapshot.equals(named)) {
+            named = snapshot;
             namedPartitions.clear();
         }
         int index = Math.max(0, partition + 1);
@@ -38,7 +38,7 @@ final class PassedLoad {
         }
         namedPartitions.set(index);
         List<Header> all = new ArrayList<>(headers);
-        all.add(0, SnapshotHeader.naming(load));
+        all.add(0, SnapshotHeader.naming(snapshot));
         return all;
     }
 }

@@ -8,19 +8,19 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the latest load of a source. Each transaction of the load writes it to {@code ID-splashdam-records} (ADR 177).
+ * Describes the latest snapshot of a source. Each transaction of the snapshot writes it to {@code ID-splashdam-records} (ADR 177).
  *
  * <pre>
  *   key: load/SOURCE      value: number SPACE transactions SPACE ("open" | "ended")
  * </pre>
  *
- * @param transactions the number of transactions so far, which shows that the load makes progress
+ * @param transactions the number of transactions so far, which shows that the snapshot makes progress
  */
-public record LoadState(long number, long transactions, boolean isOpen) {
-    /** The state of a source that has never had a load. */
-    public static final LoadState NONE = new LoadState(0, 0, false);
+public record SnapshotState(long number, long transactions, boolean isOpen) {
+    /** The state of a source that has never had a snapshot. */
+    public static final SnapshotState NONE = new SnapshotState(0, 0, false);
 
-    /** The type of these records. */
+    /** The type of these records, as it is stored. */
     public static final String TYPE = "load";
 
     /** Precedes the name of the source in a key. */
@@ -29,24 +29,24 @@ public record LoadState(long number, long transactions, boolean isOpen) {
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18}) (open|ended)");
 
     /** Returns {@link #NONE} for a missing or unknown value. */
-    public static LoadState parse(@Nullable String text) {
+    public static SnapshotState parse(@Nullable String text) {
         Matcher parts = TEXT.matcher(text == null ? "" : text);
         if (!parts.matches()) {
             return NONE;
         }
-        return new LoadState(
+        return new SnapshotState(
                 Long.parseLong(parts.group(1)),
                 Long.parseLong(parts.group(2)),
                 parts.group(3).equals("open"));
     }
 
-    /** Returns the state of this load if it ends without further records. */
-    public LoadState ended() {
-        return new LoadState(number, transactions, false);
+    /** Returns the state of this snapshot if it ends without further records. */
+    public SnapshotState ended() {
+        return new SnapshotState(number, transactions, false);
     }
 
     /**
-     * Returns the header by which a record names this load. It must precede all other headers of the record.
+     * Returns the header by which a record names this snapshot. It must precede all other headers of the record.
      *
      * @param isBounded true if the source stops at the end of its data
      */

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the command {@code perf} of a program whose source would move its files, and whose sink would write a table. */
-class LoadGeneratorIT {
+class BenchmarkIT {
     private static final String HEADER = "id,shop,placed\n";
     private static final AtomicLong FIRST_CALL_NS = new AtomicLong();
     private static final AtomicLong LAST_CALL_NS = new AtomicLong();
@@ -62,7 +62,7 @@ class LoadGeneratorIT {
     }
 
     @Test
-    void aLoadPassesAllStepsAndLeavesNoTrace() throws IOException {
+    void aBenchmarkPassesAllStepsAndLeavesNoTrace() throws IOException {
         List<Path> before = files();
 
         JsonNode result = perf("--rate", "200", "--seconds", "1");
@@ -84,7 +84,7 @@ class LoadGeneratorIT {
         JsonNode result = perf("--rate", "1500", "--seconds", "2");
 
         assertThat(result.get("limit").asText()).isEqualTo("app.join");
-        assertThat(result.at("/busiest_step/step").asText()).matches("mapValues \\(LoadGeneratorIT.java:\\d+\\)");
+        assertThat(result.at("/busiest_step/step").asText()).matches("mapValues \\(BenchmarkIT.java:\\d+\\)");
     }
 
     @Test
@@ -108,10 +108,10 @@ class LoadGeneratorIT {
                 .topic("shops", 1)
                 .application(
                         "join",
-                        builder -> builder.withTypes(LoadGeneratorIT.class).stream("orders", Consumed.of(Order.class))
+                        builder -> builder.withTypes(BenchmarkIT.class).stream("orders", Consumed.of(Order.class))
                                 .selectKey((id, order) -> "s1")
                                 .join(builder.table("shops", Consumed.of(Shop.class)), (order, shop) -> order)
-                                .mapValues(LoadGeneratorIT::takeOneMillisecond));
+                                .mapValues(BenchmarkIT::takeOneMillisecond));
         var printed = new PrintStream(out, true, UTF_8);
 
         int code = program.execute(
@@ -129,7 +129,7 @@ class LoadGeneratorIT {
 
     @Test
     void anIncludedSinkCreatesNoRealDatabaseAndTheReportHasAPlot() throws IOException {
-        Path report = directory.resolve("load.html");
+        Path report = directory.resolve("benchmark.html");
 
         JsonNode result =
                 perf("--rate", "40", "--seconds", "1", "--include-sink", "sales-sink", "--report", report.toString());
@@ -198,7 +198,7 @@ class LoadGeneratorIT {
     }
 
     @Test
-    void aRecordThatFailsEndsTheLoadWithItsCause() throws IOException {
+    void aRecordThatFailsEndsTheBenchmarkWithItsCause() throws IOException {
         Path sample = Files.writeString(directory.resolve("bad.csv"), HEADER + "one,s1,2026-03-02T09:15:00Z\n");
 
         int code = execute("perf", "--sample", "orders=" + sample, "--dir", directory.toString(), "--rate", "40");
@@ -232,7 +232,7 @@ class LoadGeneratorIT {
         double ofLongRun = records * 1e9 / (LAST_CALL_NS.get() - FIRST_CALL_NS.get());
         System.out.printf("reported %s records/s, long run %.0f%n", result.get("steady_rate"), ofLongRun);
         assertThat(result.get("limit").asText()).isEqualTo("app.join");
-        assertThat(result.at("/busiest_step/frame").asText()).contains("LoadGeneratorIT.takeOneMillisecond");
+        assertThat(result.at("/busiest_step/frame").asText()).contains("BenchmarkIT.takeOneMillisecond");
         assertThat(result.get("steady_rate").asDouble()).isCloseTo(ofLongRun, withinPercentage(20));
     }
 
@@ -244,10 +244,10 @@ class LoadGeneratorIT {
     }
 
     private static void join(StreamsBuilder builder) {
-        builder.withTypes(LoadGeneratorIT.class);
+        builder.withTypes(BenchmarkIT.class);
         var shops = builder.table("shops", Consumed.of(Shop.class));
         builder.stream("orders", Consumed.of(Order.class).withEventTime(Order::placed))
-                .mapValues(LoadGeneratorIT::takeOneMillisecond)
+                .mapValues(BenchmarkIT::takeOneMillisecond)
                 .join(shops, (order, shop) -> new Sale(order.id(), shop.city()))
                 .to("sales");
     }
@@ -264,7 +264,7 @@ class LoadGeneratorIT {
                 .set("source.orders.format", "csv")
                 .set("source.orders.key", "shop")
                 .source("shops", DataFiles.feed(directory.resolve("shops.csv")).as(CsvLines.of("id")))
-                .application("join", LoadGeneratorIT::join)
+                .application("join", BenchmarkIT::join)
                 .sink(
                         "sales",
                         JdbcSink.into(Database.at(url()), "sales")

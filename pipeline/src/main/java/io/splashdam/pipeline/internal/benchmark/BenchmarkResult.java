@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the outcome of a load on a pipeline.
+ * Holds the outcome of a benchmark of a pipeline.
  *
  * @param steadyRate the highest rate at which the lag has not grown, or 0
  * @param limit the part before which the lag has grown at the highest rate, or an empty text if it has not grown
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param trials in the order of their rates
  * @param totals those of the whole run, including the warm-up
  */
-public record LoadResult(
+public record BenchmarkResult(
         String pipeline,
         double steadyRate,
         String limit,
@@ -22,7 +22,7 @@ public record LoadResult(
         List<Trial> trials,
         List<String> notes,
         PipelineSummary totals) {
-    static LoadResult of(String pipeline, List<Trial> trials, List<String> notes, PipelineSummary totals) {
+    static BenchmarkResult of(String pipeline, List<Trial> trials, List<String> notes, PipelineSummary totals) {
         List<Trial> sorted =
                 trials.stream().sorted(Comparator.comparingDouble(Trial::rate)).toList();
         Trial highest = sorted.get(sorted.size() - 1);
@@ -31,7 +31,7 @@ public record LoadResult(
                 .filter(step -> limit.isEmpty() || step.part().equals(limit))
                 .findFirst()
                 .orElse(null);
-        return new LoadResult(
+        return new BenchmarkResult(
                 pipeline, RateSearch.best(trials).map(Trial::rate).orElse(0.0), limit, busiest, sorted, notes, totals);
     }
 

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the pipeline of a {@link Sandbox} through the phases of a load. Owned by the calling thread. */
-public final class LoadDriver {
+/** Takes the pipeline of a {@link Sandbox} through the phases of a benchmark. Owned by the calling thread. */
+public final class BenchmarkDriver {
     private static final long CHECK_MS = 4;
     private static final long PROGRESS_NS = 10_000_000_000L;
     private static final long MAX_FINISH_NS = 10_000_000_000L;
@@ -43,7 +43,7 @@ public final class LoadDriver {
     private long shownAtNs;
 
     /** @param run has not started, and has the definition of the sandbox for this directory */
-    public LoadDriver(Sandbox sandbox, PipelineRun run, Path directory, Consumer<String> progress) {
+    public BenchmarkDriver(Sandbox sandbox, PipelineRun run, Path directory, Consumer<String> progress) {
         this.sandbox = sandbox;
         this.run = run;
         this.directory = directory;
@@ -51,16 +51,16 @@ public final class LoadDriver {
         this.durationNs = sandbox.request().duration().toNanos();
     }
 
-    /** Runs the load. Throws a {@link PipelineException} if a part fails, or the run is stopped. */
-    public LoadResult measure() throws InterruptedException {
+    /** Runs the benchmark. Throws a {@link PipelineException} if a part fails, or the run is stopped. */
+    public BenchmarkResult measure() throws InterruptedException {
         start();
         double rate = sandbox.request().ratePerSecond();
         List<Trial> trials = rate > 0 ? List.of(warmTrial(rate)) : search();
-        return LoadResult.of(run.instance().definition().id(), trials, sandbox.notes(), run.summary());
+        return BenchmarkResult.of(run.instance().definition().id(), trials, sandbox.notes(), run.summary());
     }
 
     private void start() throws InterruptedException {
-        // No user can resume a part of this copy, so a failure has to end the load.
+        // No user can resume a part of this copy, so a failure has to end the benchmark.
         run.onOpen(addresses -> run.instance().paused().setService(false));
         run.serve();
         PipelineInstance instance = run.instance();

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Describes the load that a user wants for a pipeline. The keys of the maps are the names of sources, or of topics without a source.
+ * Describes the benchmark that a user wants for a pipeline. The keys of the maps are the names of sources, or of topics without a source.
  *
  * @param keyFields the field that becomes the key, if the source does not name it
  * @param uniqueFields the fields that get new values in each pass over the sample
@@ -16,7 +16,7 @@ import java.util.Set;
  * @param ratePerSecond the records of all sources together, or 0 to find the highest rate
  * @param duration how long each rate runs
  */
-public record LoadRequest(
+public record BenchmarkRequest(
         Map<String, Path> samples,
         Map<String, String> keyFields,
         Map<String, List<String>> uniqueFields,

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.log.LoadLog;
-import io.splashdam.streams.engine.log.LoadState;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.SnapshotLog;
+import io.splashdam.streams.engine.log.SnapshotState;
 import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -24,39 +24,39 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The open transaction of another producer can hide the records of a load, or its state. Neither ends the wait for it. */
-class HiddenLoadIT {
+/** The open transaction of another producer can hide the records of a snapshot, or its state. Neither ends the wait for it. */
+class HiddenSnapshotIT {
     private static final String OFFSETS = "revenue-splashdam-records";
-    private static final Snapshot LOAD = new Snapshot(new Snapshot.Origin("revenue", "orders"), 7, true);
+    private static final Snapshot SNAPSHOT = new Snapshot(new Snapshot.Origin("revenue", "orders"), 7, true);
     private static final long HOUR_MS = 3_600_000;
 
     @TempDir
     Path temp;
 
     @Test
-    void loadWhoseStateIsHiddenCountsAsOpen() throws Exception {
+    void snapshotWhoseStateIsHiddenCountsAsOpen() throws Exception {
         try (Rig rig = new Rig(temp);
                 var source = producer(rig, Map.of());
                 var other = producer(rig, Map.of("transactional.id", "other"));
                 var logClient = Embedded.on(rig.splashdam).unwrap(LogClient.class)) {
             rig.create(OFFSETS);
             leaveOpen(other, new ProducerRecord<>(OFFSETS, "offset/refunds/file", "1"));
-            source.send(endOfLoad()).get();
-            LoadLog loads = new LoadLog(logClient, "revenue");
+            source.send(endOfSnapshot()).get();
+            SnapshotLog snapshots = new SnapshotLog(logClient, "revenue");
 
-            loads.refresh();
-            assertThat(loads.state(LOAD).isOpen()).isTrue();
+            snapshots.refresh();
+            assertThat(snapshots.state(SNAPSHOT).isOpen()).isTrue();
 
             other.commitTransaction();
             Rig.eventually(() -> {
-                loads.refresh();
-                assertThat(loads.state(LOAD)).isEqualTo(new LoadState(7, 2, false));
+                snapshots.refresh();
+                assertThat(snapshots.state(SNAPSHOT)).isEqualTo(new SnapshotState(7, 2, false));
             });
         }
     }
 
     @Test
-    void windowsWaitForTheHiddenRecordsOfALoadThatHasEnded() throws Exception {
+    void windowsWaitForTheHiddenRecordsOfASnapshotThatHasEnded() throws Exception {
         try (Rig rig = new Rig(temp);
                 var source = producer(rig, Map.of());
                 var other = producer(rig, Map.of("transactional.id", "other"))) {
@@ -64,9 +64,9 @@ class HiddenLoadIT {
             source.send(loaded(2 * HOUR_MS)).get();
             leaveOpen(other, new ProducerRecord<>("in", 0, 3 * HOUR_MS, "tea", "live"));
             source.send(loaded(HOUR_MS)).get();
-            source.send(endOfLoad()).get();
+            source.send(endOfSnapshot()).get();
 
-            KafkaStreams app = rig.start(Mode.EMBEDDED, HiddenLoadIT::count);
+            KafkaStreams app = rig.start(Mode.EMBEDDED, HiddenSnapshotIT::count);
             assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
             await().during(Duration.ofSeconds(1))
                     .until(() -> rig.lines.values("out").isEmpty());
@@ -89,11 +89,12 @@ class HiddenLoadIT {
     }
 
     private static ProducerRecord<String, String> loaded(long timestampMs) {
-        return new ProducerRecord<>("in", 0, timestampMs, "tea", "loaded", List.of(SnapshotHeader.naming(LOAD)));
+        return new ProducerRecord<>("in", 0, timestampMs, "tea", "loaded", List.of(SnapshotHeader.naming(SNAPSHOT)));
     }
 
-    private static ProducerRecord<String, String> endOfLoad() {
-        return new ProducerRecord<>(OFFSETS, LoadState.KEY_PREFIX + "orders", new LoadState(7, 2, false).text());
+    private static ProducerRecord<String, String> endOfSnapshot() {
+        return new ProducerRecord<>(
+                OFFSETS, SnapshotState.KEY_PREFIX + "orders", new SnapshotState(7, 2, false).text());
     }
 
     private static void leaveOpen(KafkaProducer<String, String> producer, ProducerRecord<String, String> record)

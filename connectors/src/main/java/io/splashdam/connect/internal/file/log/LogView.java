@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The fingerprint is taken before the listing. The listing therefore includes all lines that were written before those
  * that the fingerprint covers.
  */
-final class LogSnapshot implements AutoCloseable {
+final class LogView implements AutoCloseable {
     private final LogOptions tail;
     private final LogPositions positions;
     private final LogListing listing;
@@ -26,11 +26,11 @@ final class LogSnapshot implements AutoCloseable {
     private final List<TextFile> opened = new ArrayList<>();
 
     /**
-     * Takes a snapshot.
+     * Creates a view.
      *
      * @throws RetriableFailure if the log was rotated during the call
      */
-    LogSnapshot(LogOptions tail, LogPositions positions) throws IOException {
+    LogView(LogOptions tail, LogPositions positions) throws IOException {
         this.tail = tail;
         this.positions = positions;
         LogFile active = LogFile.at(tail.path().toAbsolutePath());
@@ -63,7 +63,7 @@ final class LogSnapshot implements AutoCloseable {
         return activeContent == null ? Fingerprint.EMPTY : activeContent;
     }
 
-    /** Opens a file of the listing. It is closed with this snapshot, unless {@link #validate} succeeds. */
+    /** Opens a file of the listing. It is closed with this view, unless {@link #validate} succeeds. */
     TextFile open(LogFile file) throws IOException {
         TextFile content = file.open();
         opened.add(content);
@@ -71,9 +71,9 @@ final class LogSnapshot implements AutoCloseable {
     }
 
     /**
-     * Confirms everything that was concluded from this snapshot. The caller then owns the opened files.
+     * Confirms everything that was concluded from this view. The caller then owns the opened files.
      *
-     * @throws RetriableFailure if the log has been rotated since the snapshot
+     * @throws RetriableFailure if the log has been rotated since the view
      */
     void validate() throws IOException {
         check(listing.hasSameFiles(RotatedLogFiles.list(tail, positions)));

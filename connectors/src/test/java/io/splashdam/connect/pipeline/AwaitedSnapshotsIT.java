@@ -33,9 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Windows wait for a further file after the start of a service, and for a load whose source does not continue (ADR 212). */
+/** Windows wait for a further file after the start of a service, and for a snapshot whose source does not continue (ADR 212). */
 @Timeout(120)
-class AwaitedLoadsIT {
+class AwaitedSnapshotsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Instant MORNING = Instant.parse("2026-03-02T06:00:00Z");
 
@@ -74,7 +74,7 @@ class AwaitedLoadsIT {
     }
 
     @Test
-    void windowsWaitForAPausedLoadAndNameItsSource() throws Exception {
+    void windowsWaitForAPausedSnapshotAndNameItsSource() throws Exception {
         dropShuffledWithBadLine();
         try (var log = Splashdam.inMemory();
                 var pipeline = withSource().build(Embedded.on(log))) {
@@ -83,7 +83,7 @@ class AwaitedLoadsIT {
 
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(waits(pipeline))
-                            .contains("orders-0 from source orders of pipeline shop", "has not finished its load"));
+                            .contains("orders-0 from source orders of pipeline shop", "has not finished its snapshot"));
             assertThat(counted(log)).isZero();
 
             assertThat(pipeline.skip(pipeline.paused().get(0))).isTrue();
@@ -93,7 +93,7 @@ class AwaitedLoadsIT {
     }
 
     @Test
-    void loadEndsWhenItsSourceIsRemovedFromThePipeline() throws Exception {
+    void snapshotEndsWhenItsSourceIsRemovedFromThePipeline() throws Exception {
         dropShuffledWithBadLine();
         try (var log = Splashdam.inMemory()) {
             long copied;

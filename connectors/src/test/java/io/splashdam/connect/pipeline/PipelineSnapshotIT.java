@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The applications of a starting pipeline wait for the sources that they need. */
-class PipelineLoadIT extends LoadFixture {
+class PipelineSnapshotIT extends SnapshotFixture {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shortFileDoesNotCloseTheWindowsOfALongOne(boolean isEnding) throws Exception {
@@ -43,7 +43,7 @@ class PipelineLoadIT extends LoadFixture {
                 .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
                 .source("refunds", LogFiles.of(refunds).as(CsvLines.of("id")))
                 .topic("orders", 3)
-                .application("match", LoadFixture::match);
+                .application("match", SnapshotFixture::match);
         for (int run = 0; run < 2; run++) {
             append(orders, run * ORDERS, 1);
             append(refunds, run * ORDERS, 100);
@@ -61,11 +61,11 @@ class PipelineLoadIT extends LoadFixture {
         }
     }
 
-    /** The directory needs longer than a service waits for a source that reports no load. */
+    /** The directory needs longer than a service waits for a source that reports no snapshot. */
     @Test
     @Tag("soak")
     void serviceWaitsForASlowSource() throws Exception {
-        expectAllMatchesWithDirectory(11_000, LoadFixture::match);
+        expectAllMatchesWithDirectory(11_000, SnapshotFixture::match);
     }
 
     @Test
@@ -89,7 +89,7 @@ class PipelineLoadIT extends LoadFixture {
                                         .as(CsvLines.of("id")))
                         .source("refunds", LogFiles.of(refunds).as(CsvLines.of("id")))
                         .application("forward", forward)
-                        .application("match", LoadFixture::match));
+                        .application("match", SnapshotFixture::match));
     }
 
     @Test
@@ -102,7 +102,7 @@ class PipelineLoadIT extends LoadFixture {
                         .to("matches"));
     }
 
-    /** The refunds are in their topic before the orders, as after an interrupted load. */
+    /** The refunds are in their topic before the orders, as after an interrupted snapshot. */
     @Test
     void unchangedTableDoesNotLetABacklogOvertakeAFile() throws Exception {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
@@ -113,7 +113,7 @@ class PipelineLoadIT extends LoadFixture {
                 .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
                 .source("shops", LogFiles.of(shops).as(CsvLines.of("id")))
                 .topic("refunds", 1)
-                .application("match", LoadFixture::match)
+                .application("match", SnapshotFixture::match)
                 .application(
                         "enrich",
                         builder -> builder.withTypes(Event.class).stream("matches", plain)
@@ -130,7 +130,7 @@ class PipelineLoadIT extends LoadFixture {
 
     /** The source of the table also ends in a service, so it is never idle. */
     @Test
-    void interruptedLoadContinuesBeforeOldEvents() throws Exception {
+    void interruptedSnapshotContinuesBeforeOldEvents() throws Exception {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
         append(orders, ORDERS, 100);
         Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at\n1,2,3,4\n");
@@ -213,7 +213,7 @@ class PipelineLoadIT extends LoadFixture {
                                         .to("matches")));
     }
 
-    /** The applications have run for the shops. The prices are loaded next, and the orders a second later. */
+    /** The applications have run for the shops. The prices are read next, and the orders a second later. */
     @Test
     void pricesWaitForTheOrdersThatAnotherApplicationForwards() throws Exception {
         String lines = "id,at\ntea,2020-01-01T00:00:00Z\ntea,2020-01-02T00:00:00Z\n";
@@ -250,9 +250,9 @@ class PipelineLoadIT extends LoadFixture {
                                         .to("matches")));
     }
 
-    /** A join with a versioned table waits for the end of a load, as windows do. */
+    /** A join with a versioned table waits for the end of a snapshot, as windows do. */
     @Test
-    void interruptedLoadOfEventsDoesNotKeepAVersionedTableWaiting() throws Exception {
+    void interruptedSnapshotOfEventsDoesNotKeepAVersionedTableWaiting() throws Exception {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,at,note\n");
         Path shops = Files.writeString(directory.resolve("shops.csv"), "id,at,note\n");
         append(orders, 0, 100);
@@ -291,7 +291,7 @@ class PipelineLoadIT extends LoadFixture {
                 ORDERS / 100,
                 Pipeline.builder("books")
                         .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
-                        .application("match", LoadFixture::match));
+                        .application("match", SnapshotFixture::match));
     }
 
     @Test

@@ -14,12 +14,12 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides where each sink writes during a load, and creates and removes the scratch targets. Owned by the thread of the command. */
-public final class LoadSinks implements AutoCloseable {
+/** Decides where each sink writes during a benchmark, and creates and removes the scratch targets. Owned by the thread of the command. */
+public final class BenchmarkSinks implements AutoCloseable {
     /** A sink that writes to its real target has its own name, so that it does not replace the positions that are stored there. */
     private static final String IN_REAL_TARGET = "-perf";
 
-    private static final Logger log = LoggerFactory.getLogger(LoadSinks.class);
+    private static final Logger log = LoggerFactory.getLogger(BenchmarkSinks.class);
 
     private final List<ConnectorDefinition> definitions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
@@ -27,7 +27,7 @@ public final class LoadSinks implements AutoCloseable {
     private final List<ScratchTarget> created = new ArrayList<>();
 
     /** Changes nothing. Throws an {@link IllegalArgumentException} if an included name is not that of a sink. */
-    LoadSinks(PipelineDefinition real, Set<String> included, Path directory) {
+    BenchmarkSinks(PipelineDefinition real, Set<String> included, Path directory) {
         List<ConnectorDefinition> sinks = real.graph().connectors().stream()
                 .filter(each -> !each.isSource())
                 .toList();
@@ -96,7 +96,7 @@ public final class LoadSinks implements AutoCloseable {
             try {
                 target.remove();
             } catch (IOException e) {
-                log.warn("A temporary target may remain until the next load with its sink: {}", e.getMessage());
+                log.warn("A temporary target may remain until the next benchmark with its sink: {}", e.getMessage());
             }
         }
     }

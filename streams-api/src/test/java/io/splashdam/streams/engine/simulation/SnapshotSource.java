@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CompactedTopic;
-import io.splashdam.streams.engine.log.LoadState;
+import io.splashdam.streams.engine.log.SnapshotState;
 import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.order.InputWait;
@@ -18,10 +18,10 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Writes the input as one to three loads while the applications run, like the source of a pipeline (ADR 177). Each load is unsorted,
- * but newer than the one before. The source needs several transactions for a load, pauses between them, and restarts.
+ * Writes the input as one to three snapshots while the applications run, like the source of a pipeline (ADR 177). Each snapshot is unsorted,
+ * but newer than the one before. The source needs several transactions for a snapshot, pauses between them, and restarts.
  */
-final class LoadingSource implements Disruption {
+final class SnapshotSource implements Disruption {
     private static final Snapshot.Origin ORIGIN = new Snapshot.Origin("files", "source");
     private static final String OFFSETS = ORIGIN.pipeline() + CompactedTopic.PIPELINE_SUFFIX;
 
@@ -35,17 +35,17 @@ final class LoadingSource implements Disruption {
     private final Set<Path> paths;
     private final boolean hasShortWait;
 
-    /** A start with several streams pauses its applications. A load beside running ones is then always a later one. */
+    /** A start with several streams pauses its applications. A snapshot beside running ones is then always a later one. */
     private final boolean hasOneStream;
 
-    /** The records of each load that have not been committed. */
-    private final Deque<List<SourceRecord>> loads = new ArrayDeque<>();
+    /** The records of each snapshot that have not been committed. */
+    private final Deque<List<SourceRecord>> snapshots = new ArrayDeque<>();
 
     private SimulatedTransaction transaction;
-    private LoadState committed = LoadState.NONE;
+    private SnapshotState committed = SnapshotState.NONE;
 
     /** What the pending transaction records, or null if there is none. */
-    private LoadState pending;
+    private SnapshotState pending;
 
     private int pendingRecords;
     private boolean isAtStart;
@@ -53,7 +53,7 @@ final class LoadingSource implements Disruption {
     private long committedMs;
     private long lookups;
 
-    LoadingSource(Scenario scenario, SimulatedLog log, Random random, InstantSource clock, Set<Path> paths) {
+    SnapshotSource(Scenario scenario, SimulatedLog log, Random random, InstantSource clock, Set<Path> paths) {
         this.log = log;
         this.random = random;
         this.clock = clock;
@@ -71,15 +71,15 @@ final class LoadingSource implements Disruption {
         List<SourceRecord> left = input;
         for (int cuts = random.nextInt(3); cuts > 0; cuts--) {
             long cutMs = left.get(random.nextInt(left.size())).message().timestampMs();
-            loads.add(left.stream()
+            snapshots.add(left.stream()
                     .filter(each -> each.message().timestampMs() < cutMs)
                     .toList());
             left = left.stream()
                     .filter(each -> each.message().timestampMs() >= cutMs)
                     .toList();
         }
-        loads.add(left);
-        loads.removeIf(List::isEmpty);
+        snapshots.add(left);
+        snapshots.removeIf(List::isEmpty);
     }
 
     private void start() {
@@ -90,7 +90,7 @@ final class LoadingSource implements Disruption {
 
     @Override
     public boolean isOver() {
-        return loads.isEmpty();
+        return snapshots.isEmpty();
     }
 
     @Override
@@ -100,7 +100,7 @@ final class LoadingSource implements Disruption {
                 && committed.isOpen()
                 && silentMs > 2 * InputWait.SHORT_MS
                 && log.endRequests(OFFSETS) > lookups) {
-            paths.add(Path.LOAD_AWAITED_BEYOND_THE_WAIT);
+            paths.add(Path.SNAPSHOT_AWAITED_BEYOND_THE_WAIT);
         }
         lookups = log.endRequests(OFFSETS);
         if (pauseSteps > 0) {
@@ -123,24 +123,26 @@ final class LoadingSource implements Disruption {
 
     /** Sends the next records. A transaction without records may record the end, as after an empty poll. */
     private void write() {
-        List<SourceRecord> left = loads.getFirst();
+        List<SourceRecord> left = snapshots.getFirst();
         pendingRecords = Math.min(left.size(), 1 + random.nextInt(40));
         boolean staysOpen = pendingRecords < left.size() || (pendingRecords > 0 && random.nextBoolean());
         pending = committed.isOpen()
-                ? new LoadState(committed.number(), committed.transactions() + 1, staysOpen)
-                : new LoadState(Math.max(committed.number() + 1, clock.millis()), 1, staysOpen);
-        Snapshot load = new Snapshot(ORIGIN, pending.number(), isAtStart && hasOneStream);
+                ? new SnapshotState(committed.number(), committed.transactions() + 1, staysOpen)
+                : new SnapshotState(Math.max(committed.number() + 1, clock.millis()), 1, staysOpen);
+        Snapshot snapshot = new Snapshot(ORIGIN, pending.number(), isAtStart && hasOneStream);
         Set<TopicPartition> named = new HashSet<>();
         for (SourceRecord record : left.subList(0, pendingRecords)) {
             Trace.print("loading %s", record);
             Message plain = record.message();
             transaction.append(
                     record.partition(),
-                    named.add(record.partition()) ? plain.with(SnapshotHeader.naming(load)) : plain);
+                    named.add(record.partition()) ? plain.with(SnapshotHeader.naming(snapshot)) : plain);
         }
         transaction
                 .topic(OFFSETS)
-                .append(0, CompactedTopic.row(LoadState.KEY_PREFIX + ORIGIN.source(), pending.text(), clock.millis()));
+                .append(
+                        0,
+                        CompactedTopic.row(SnapshotState.KEY_PREFIX + ORIGIN.source(), pending.text(), clock.millis()));
         transaction.send();
     }
 
@@ -148,14 +150,14 @@ final class LoadingSource implements Disruption {
         Trace.print("the source commits %s", pending);
         transaction.commit();
         if (committed.number() != 0 && committed.number() != pending.number()) {
-            paths.add(Path.FURTHER_LOAD);
+            paths.add(Path.FURTHER_SNAPSHOT);
         }
         committed = pending;
         committedMs = clock.millis();
         pending = null;
-        List<SourceRecord> left = loads.removeFirst();
+        List<SourceRecord> left = snapshots.removeFirst();
         if (committed.isOpen()) {
-            loads.addFirst(left.subList(pendingRecords, left.size()));
+            snapshots.addFirst(left.subList(pendingRecords, left.size()));
         } else {
             isAtStart = false;
         }
@@ -165,10 +167,10 @@ final class LoadingSource implements Disruption {
         Trace.print("the source restarts");
         transaction.abort();
         if (log.isRemote() && pendingRecords > 0) {
-            paths.add(Path.LOAD_ABORTED);
+            paths.add(Path.SNAPSHOT_ABORTED);
         }
         if (committed.isOpen()) {
-            paths.add(Path.LOAD_CONTINUED);
+            paths.add(Path.SNAPSHOT_CONTINUED);
         }
         pending = null;
         start();

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.internal.command;
 
-import io.splashdam.pipeline.internal.benchmark.LoadDriver;
-import io.splashdam.pipeline.internal.benchmark.LoadRequest;
-import io.splashdam.pipeline.internal.benchmark.LoadResult;
+import io.splashdam.pipeline.internal.benchmark.BenchmarkDriver;
+import io.splashdam.pipeline.internal.benchmark.BenchmarkRequest;
+import io.splashdam.pipeline.internal.benchmark.BenchmarkResult;
 import io.splashdam.pipeline.internal.benchmark.Sandbox;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineFile;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
                     + " does not grow. Uses a temporary log, moves no input, and discards the results. Your functions do run.",
             ""
         })
-public final class LoadCommand extends PipelineCommand {
+public final class BenchmarkCommand extends PipelineCommand {
     private static final int SEARCH_SECONDS = 6;
     private static final int RATE_SECONDS = 30;
     private static final double MAX_RATE = 1e8;
@@ -106,12 +106,12 @@ public final class LoadCommand extends PipelineCommand {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    public LoadCommand(Terminal terminal, PipelineOrigin origin) {
+    public BenchmarkCommand(Terminal terminal, PipelineOrigin origin) {
         super(
                 terminal,
                 origin,
                 "--sample orders=orders.csv",
-                "--sample orders=orders.csv --unique orders=id --report load.html",
+                "--sample orders=orders.csv --unique orders=id --report benchmark.html",
                 "--sample orders=orders.csv --rate 5000 --seconds 60 -o json");
     }
 
@@ -120,7 +120,7 @@ public final class LoadCommand extends PipelineCommand {
         PipelineDefinition real = define(declared -> PipelineFile.keys(null, declared, settings, Map.of()), false);
         checkFiles();
         try {
-            var report = new LoadReport(measure(real, request(), terminal.err()));
+            var report = new BenchmarkReport(measure(real, request(), terminal.err()));
             report.print(terminal.out(), output.isJson());
             if (html != null) {
                 Files.writeString(html, report.html());
@@ -136,9 +136,9 @@ public final class LoadCommand extends PipelineCommand {
         }
     }
 
-    private LoadResult measure(PipelineDefinition real, LoadRequest request, PrintStream progress)
+    private BenchmarkResult measure(PipelineDefinition real, BenchmarkRequest request, PrintStream progress)
             throws IOException, InterruptedException {
-        try (var directory = new LoadDirectory(parent.toAbsolutePath())) {
+        try (var directory = new BenchmarkDirectory(parent.toAbsolutePath())) {
             var sandbox = new Sandbox(real, request, directory.path());
             sandbox.notes().forEach(progress::println);
             progress.println("warning: your functions do run, including their calls to other systems");
@@ -150,7 +150,7 @@ public final class LoadCommand extends PipelineCommand {
                     var run = new PipelineRun(definition, log.connection(), stop.signals())) {
                 sinks.createTargets();
                 run.leaveFailureToCaller();
-                return new LoadDriver(sandbox, run, directory.path(), progress::println).measure();
+                return new BenchmarkDriver(sandbox, run, directory.path(), progress::println).measure();
             }
         }
     }
@@ -168,7 +168,7 @@ public final class LoadCommand extends PipelineCommand {
         }
     }
 
-    private LoadRequest request() {
+    private BenchmarkRequest request() {
         if (rate != null && !(rate >= 1 && rate <= MAX_RATE)) {
             throw CommandFailure.usage("--rate is out of range", "expected 1 to 100000000");
         }
@@ -176,7 +176,7 @@ public final class LoadCommand extends PipelineCommand {
         if (each < 1) {
             throw CommandFailure.usage("--seconds " + each + " is too short", "expected at least 1");
         }
-        return new LoadRequest(
+        return new BenchmarkRequest(
                 samples,
                 keyFields,
                 uniqueByName(),

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.internal.command;
 
 import io.splashdam.pipeline.ConnectorStatus;
+import io.splashdam.pipeline.internal.benchmark.BenchmarkResult;
 import io.splashdam.pipeline.internal.benchmark.BusyStep;
-import io.splashdam.pipeline.internal.benchmark.LoadResult;
 import io.splashdam.pipeline.internal.benchmark.Trial;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Table;
@@ -19,8 +19,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders the result of a load as text, JSON and HTML. */
-record LoadReport(LoadResult result) {
+/** Renders the result of a benchmark as text, JSON and HTML. */
+record BenchmarkReport(BenchmarkResult result) {
     private static final int MAX_BUSY_STEPS = 5;
     private static final double SATURATED_SHARE = 0.85;
 
@@ -53,7 +53,7 @@ record LoadReport(LoadResult result) {
     }
 
     String html() {
-        var page = new HtmlPage("Load on the pipeline " + result.pipeline());
+        var page = new HtmlPage("Benchmark of the pipeline " + result.pipeline());
         verdict().forEach(sentence -> page.add("<p class=\"summary\">%s</p>", sentence));
         page.addFigure(Picture.of(latencies()));
         page.addTable("Rates", rates());
@@ -152,7 +152,7 @@ record LoadReport(LoadResult result) {
                             it.stateMb(),
                             it.stateEntriesPerS(),
                             it.diskMbPerS())
-                    .map(LoadReport::number);
+                    .map(BenchmarkReport::number);
             rows.add(Stream.concat(Stream.of(it.steady() ? "steady" : "grows"), figures)
                     .toList());
         }

@@ -38,10 +38,10 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Includes a sink that is defined in Java in a load, after the real pipeline has written its table. */
+/** Includes a sink that is defined in Java in a benchmark, after the real pipeline has written its table. */
 @ParameterizedClass
 @ValueSource(strings = {"postgresql", "sqlite"})
-class LoadOnDatabaseIT {
+class BenchmarkOnDatabaseIT {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     @Parameter
@@ -69,7 +69,8 @@ class LoadOnDatabaseIT {
                         DataFiles.feed(directory.resolve("orders.csv")).as(CsvLines.of("id")))
                 .application(
                         "copy",
-                        builder -> builder.withTypes(LoadOnDatabaseIT.class).stream("orders", Consumed.of(Order.class))
+                        builder -> builder.withTypes(BenchmarkOnDatabaseIT.class).stream(
+                                        "orders", Consumed.of(Order.class))
                                 .to("sales"))
                 .sink(
                         "sales",
@@ -93,8 +94,8 @@ class LoadOnDatabaseIT {
     }
 
     @Test
-    void aLoadChangesNothingAndARecalculationWorksAfterIt() throws Exception {
-        execute(load(1));
+    void aBenchmarkChangesNothingAndARecalculationWorksAfterIt() throws Exception {
+        execute(benchmark(1));
 
         assertThat(output.toString(UTF_8)).contains("sink.sales-sink: 80 records, 0 rejected");
         assertThat(content()).isEqualTo(before);
@@ -102,19 +103,19 @@ class LoadOnDatabaseIT {
     }
 
     @Test
-    void aStoppedLoadLeavesNothing() throws Exception {
-        endLongLoad(ProcessHandle::destroy);
+    void aStoppedBenchmarkLeavesNothing() throws Exception {
+        endLongBenchmark(ProcessHandle::destroy);
 
         assertThat(content()).isEqualTo(before);
     }
 
     @Test
-    void aKilledLoadAllowsARecalculationAndTheNextLoadRemovesItsRemains() throws Exception {
-        endLongLoad(ProcessHandle::destroyForcibly);
+    void aKilledBenchmarkAllowsARecalculationAndTheNextBenchmarkRemovesItsRemains() throws Exception {
+        endLongBenchmark(ProcessHandle::destroyForcibly);
         assertThat(content()).containsAll(before).hasSizeGreaterThan(before.size());
 
         expectRecalculation();
-        execute(load(1));
+        execute(benchmark(1));
 
         assertThat(content()).noneMatch(each -> each.matches(".*splashdam[-_]perf.*"));
     }
@@ -124,9 +125,9 @@ class LoadOnDatabaseIT {
         assertThat(query("SELECT id FROM sales")).containsExactly("1");
     }
 
-    private void endLongLoad(Consumer<ProcessHandle> signal) throws Exception {
-        List<String> command = JavaCommand.of(LoadOnDatabaseIT.class, directory, url);
-        command.addAll(load(600));
+    private void endLongBenchmark(Consumer<ProcessHandle> signal) throws Exception {
+        List<String> command = JavaCommand.of(BenchmarkOnDatabaseIT.class, directory, url);
+        command.addAll(benchmark(600));
         Path printed = directory.resolve("output");
         Process child = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -142,7 +143,7 @@ class LoadOnDatabaseIT {
         }
     }
 
-    private List<String> load(int seconds) {
+    private List<String> benchmark(int seconds) {
         return List.of(
                 "perf",
                 "--sample=orders=" + directory.resolve("orders.csv"),
@@ -159,7 +160,7 @@ class LoadOnDatabaseIT {
         assertThat(code).as("%s", output).isZero();
     }
 
-    /** Returns the objects of the database, the rows of the real tables, and the directories of loads. */
+    /** Returns the objects of the database, the rows of the real tables, and the directories of benchmarks. */
     private List<String> content() throws IOException, SQLException {
         List<String> all = new ArrayList<>(
                 query(
