@@ -17,16 +17,16 @@ import org.apache.kafka.connect.util.SharedTopicAdmin;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 
-/** Starts and stops the parts of a worker. Unlike Kafka's main class, it never ends the process. */
+/** Starts and stops the components of a worker. Unlike Kafka's main class, it never ends the process. */
 public final class HostedWorker implements PluginWorker {
     private static final long CHECK_MS = 10;
 
     /** What has been started, the latest first. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
-    private @Nullable Parts parts;
+    private @Nullable Components components;
 
-    private record Parts(GuardedServer server, Herder herder, DeclaredConnectors declared, Monitor monitor) {}
+    private record Components(GuardedServer server, Herder herder, DeclaredConnectors declared, Monitor monitor) {}
 
     @Override
     public String open(PluginWorker.Context context) throws Exception {
@@ -70,13 +70,13 @@ public final class HostedWorker implements PluginWorker {
         declared.validate();
         var monitor = new Monitor(herder, config, context);
         started.push(monitor);
-        parts = new Parts(server, herder, declared, monitor);
+        components = new Components(server, herder, declared, monitor);
         return server.advertisedUrl().toString().replaceFirst("/$", "");
     }
 
     @Override
     public void start(Snapshot snapshot) throws ExecutionException, InterruptedException {
-        Parts open = Objects.requireNonNull(parts);
+        Components open = Objects.requireNonNull(components);
         InitialRows.marks = snapshot.marks();
         open.declared.store();
         open.herder.plugins().compareAndSwapWithDelegatingLoader();
@@ -94,12 +94,12 @@ public final class HostedWorker implements PluginWorker {
 
     @Override
     public void endSources() throws ExecutionException, InterruptedException {
-        Objects.requireNonNull(parts).monitor.endSources();
+        Objects.requireNonNull(components).monitor.endSources();
     }
 
     @Override
     public void drain() throws ExecutionException, InterruptedException {
-        Objects.requireNonNull(parts).monitor.drain();
+        Objects.requireNonNull(components).monitor.drain();
     }
 
     @Override

@@ -84,8 +84,10 @@ final class BufferedOutputs implements Outputs {
         Map<TopicPartition, Long> ends(long[] baseOffsets) {
             Map<TopicPartition, Long> ends = new HashMap<>();
             for (int i = 0; i < batches.size(); i++) {
-                TopicBatches part = batches.get(i);
-                ends.put(new TopicPartition(part.topic(), part.partition()), baseOffsets[i] + records.get(i));
+                TopicBatches ofPartition = batches.get(i);
+                ends.put(
+                        new TopicPartition(ofPartition.topic(), ofPartition.partition()),
+                        baseOffsets[i] + records.get(i));
             }
             return ends;
         }

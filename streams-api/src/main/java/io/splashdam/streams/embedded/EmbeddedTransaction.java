@@ -98,8 +98,8 @@ final class EmbeddedTransaction implements OutputTransaction {
     private CompletableFuture<long[]> commitAtomically(
             LocalTransactionalProducer transaction, List<TopicBatches> batches) {
         transaction.begin();
-        for (TopicBatches part : batches) {
-            transaction.appendBuilt(part.topic(), part.partition(), part.batches());
+        for (TopicBatches ofPartition : batches) {
+            transaction.appendBuilt(ofPartition.topic(), ofPartition.partition(), ofPartition.batches());
         }
         if (!offsets.isEmpty()) {
             transaction.sendOffsets(new LocalGroupMember(group, -1, UNKNOWN_MEMBER_ID), offsets, metadata);

@@ -28,14 +28,14 @@ final class LocalNumbers {
     /** Returns the JSON number for a text, or null if the text is not a number of the locale. */
     @Nullable
     String toJson(String text) {
-        Matcher parts = number.matcher(text.strip());
-        if (!parts.matches()) {
+        Matcher matcher = number.matcher(text.strip());
+        if (!matcher.matches()) {
             return null;
         }
-        String digits = NO_DIGIT.matcher(parts.group(2)).replaceAll("");
-        return (parts.group(1) == null ? "" : "-")
+        String digits = NO_DIGIT.matcher(matcher.group(2)).replaceAll("");
+        return (matcher.group(1) == null ? "" : "-")
                 + LEADING_ZEROS.matcher(digits).replaceFirst("")
-                + (parts.group(3) == null ? "" : "." + parts.group(3))
-                + (parts.group(4) == null ? "" : parts.group(4));
+                + (matcher.group(3) == null ? "" : "." + matcher.group(3))
+                + (matcher.group(4) == null ? "" : matcher.group(4));
     }
 }

@@ -115,7 +115,7 @@ final class PlainValues {
      * comparators are serializable, which is the only access to their fields.
      */
     static List<@Nullable Object> partsOf(Comparator<?> comparator) {
-        try (PartCollector collector = new PartCollector(comparator)) {
+        try (ObjectCollector collector = new ObjectCollector(comparator)) {
             collector.writeObject(comparator);
             return collector.parts;
         } catch (IOException e) {
@@ -123,11 +123,11 @@ final class PlainValues {
         }
     }
 
-    private static final class PartCollector extends ObjectOutputStream {
+    private static final class ObjectCollector extends ObjectOutputStream {
         private final Object whole;
         final List<@Nullable Object> parts = new ArrayList<>();
 
-        PartCollector(Object whole) throws IOException {
+        ObjectCollector(Object whole) throws IOException {
             super(OutputStream.nullOutputStream());
             this.whole = whole;
             enableReplaceObject(true);

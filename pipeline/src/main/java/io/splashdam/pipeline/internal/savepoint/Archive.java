@@ -43,7 +43,7 @@ abstract class Archive {
     abstract InputStream open(String name) throws IOException;
 
     /** Stores the records that a source passes to its argument. */
-    Manifest.Part write(Consumer<RowReceiver> source) {
+    Manifest.RecordFile write(Consumer<RowReceiver> source) {
         String name = nextName();
         CRC32C checksum = new CRC32C();
         long[] records = {0};
@@ -61,7 +61,7 @@ abstract class Archive {
         } catch (IOException e) {
             throw unwritable(e);
         }
-        return new Manifest.Part(name, records[0], checksum.getValue());
+        return new Manifest.RecordFile(name, records[0], checksum.getValue());
     }
 
     private void flush(ByteSink block, DataOutputStream file) {
@@ -75,10 +75,10 @@ abstract class Archive {
     }
 
     /** Passes on the records of a verified file, with their indexes in the file as offsets. */
-    void read(Manifest.Part part, RowReceiver receiver) {
+    void read(Manifest.RecordFile saved, RowReceiver receiver) {
         Row row = Row.reusable();
-        try (var file = new DataInputStream(open(part.file()))) {
-            for (long index = 0; index < part.records(); ) {
+        try (var file = new DataInputStream(open(saved.file()))) {
+            for (long index = 0; index < saved.records(); ) {
                 ByteBuffer block = ByteBuffer.allocate(file.readInt());
                 file.readFully(block.array());
                 while (block.hasRemaining()) {
@@ -112,11 +112,11 @@ abstract class Archive {
             FormatVersion.SAVEPOINT.check(
                     toString(), lines[0].substring(TITLE.length()), text -> new PipelineException(Reason.FAILED, text));
             Manifest manifest = Journal.JSON.readValue(lines[2], Manifest.class);
-            for (Manifest.Part part : manifest.parts().toList()) {
-                try (var records = new CheckedInputStream(open(part.file()), new CRC32C())) {
+            for (Manifest.RecordFile saved : manifest.recordFiles().toList()) {
+                try (var records = new CheckedInputStream(open(saved.file()), new CRC32C())) {
                     records.transferTo(OutputStream.nullOutputStream());
-                    if (records.getChecksum().getValue() != part.checksum()) {
-                        throw damaged(part.file() + " does not match its checksum");
+                    if (records.getChecksum().getValue() != saved.checksum()) {
+                        throw damaged(saved.file() + " does not match its checksum");
                     }
                 }
             }

@@ -37,7 +37,7 @@ record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
     }
 
     /** Appends saved records to a topic. Returns the offset of the first one for each partition. */
-    List<Long> append(String topic, Manifest.Part records, boolean hasWindows) {
+    List<Long> append(String topic, Manifest.RecordFile records, boolean hasWindows) {
         List<Long> before = cluster.ends(topic);
         long[] counts = new long[before.size()];
         try (Appender appender = new Appender(cluster, topic)) {

@@ -28,7 +28,7 @@ final class Corrections {
     private final Copier copier;
     private final String topic;
     private final Manifest.Output output;
-    private final Manifest.Part content;
+    private final Manifest.RecordFile content;
     private final boolean isOfRows;
     private final @Nullable RowNames rows;
     private final boolean isDryRun;

@@ -33,7 +33,7 @@ record Manifest(
             Map<String, Internal> topics,
             Map<String, Integer> grown) {}
 
-    record Internal(Journal.Topic topic, Part records) {}
+    record Internal(Journal.Topic topic, RecordFile records) {}
 
     /** @param inCopy the same position among the saved records of the partition, if there are such */
     record Offset(
@@ -55,8 +55,8 @@ record Manifest(
      */
     record Output(
             List<Long> ends,
-            @Nullable Part content,
-            @Nullable Part unread,
+            @Nullable RecordFile content,
+            @Nullable RecordFile unread,
             @Nullable List<String> keyFields,
             boolean hasExpired,
             List<List<Withdrawal.Return>> returns) {
@@ -71,9 +71,9 @@ record Manifest(
     }
 
     /** Describes a file of records. The checksum is a CRC-32C. */
-    record Part(String file, long records, long checksum) {}
+    record RecordFile(String file, long records, long checksum) {}
 
-    Stream<Part> parts() {
+    Stream<RecordFile> recordFiles() {
         return Stream.concat(
                 applications.values().stream()
                         .flatMap(each -> each.topics.values().stream())

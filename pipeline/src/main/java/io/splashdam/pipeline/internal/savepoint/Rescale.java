@@ -144,7 +144,7 @@ final class Rescale {
             List<Long> ends = cluster.ends(name);
             Journal.Topic old =
                     ends.isEmpty() ? new Journal.Topic(0, replicas, move.settings()) : cluster.describe(name);
-            Manifest.Part records = archive.write(file -> copier.read(
+            Manifest.RecordFile records = archive.write(file -> copier.read(
                     name,
                     number -> committed.getOrDefault(new TopicPartition(name, number), 0L),
                     ends,

@@ -119,7 +119,7 @@ final class Savepoint {
                                 topic, input.partition(), commits.getOrDefault(input, Commit.at(first)), null))));
         for (String topic : found.own()) {
             if (StoredApplication.hasInternalName(id, topic)) {
-                Manifest.Part records = inputs.contains(topic)
+                Manifest.RecordFile records = inputs.contains(topic)
                         ? saveUnread(topic, cluster.ends(topic))
                         : saveAll("save state", topic, cluster.ends(topic));
                 saved.topics().put(topic, new Manifest.Internal(cluster.describe(topic), records));
@@ -145,21 +145,21 @@ final class Savepoint {
                                 withdrawal.returns(cluster.logClient().topicId(topic), ends.size())));
     }
 
-    private Manifest.Part saveAll(String action, String topic, List<Long> ends) {
-        Manifest.Part part = copier.archive().write(file -> copier.read(topic, any -> 0, ends, file));
-        report.step(action, topic, part.records() + " records");
-        return part;
+    private Manifest.RecordFile saveAll(String action, String topic, List<Long> ends) {
+        Manifest.RecordFile written = copier.archive().write(file -> copier.read(topic, any -> 0, ends, file));
+        report.step(action, topic, written.records() + " records");
+        return written;
     }
 
     /** Saves the records that are on their way between two tasks, and notes where each reader is among them. */
-    private Manifest.Part saveUnread(String topic, List<Long> ends) {
+    private Manifest.RecordFile saveUnread(String topic, List<Long> ends) {
         // For each offset to which a commit refers, the number of records up to the next such offset.
         List<TreeMap<Long, Long>> counts =
                 ends.stream().map(end -> new TreeMap<>(Map.of(end, 0L))).toList();
         manifest.offsetsIn(topic)
                 .forEach(each -> StoredApplication.offsetsOf(each.commit())
                         .forEach(offset -> counts.get(each.partition()).put(offset, 0L)));
-        Manifest.Part part = copier.archive()
+        Manifest.RecordFile written = copier.archive()
                 .write(file ->
                         copier.read(topic, number -> counts.get(number).firstKey(), ends, (partition, offset, row) -> {
                             counts.get(partition).merge(counts.get(partition).floorKey(offset), 1L, Long::sum);
@@ -169,8 +169,8 @@ final class Savepoint {
             reader.offsets()
                     .replaceAll(each -> each.topic().equals(topic) ? inCopy(each, counts.get(each.partition())) : each);
         }
-        report.step("save unread", topic, part.records() + " records");
-        return part;
+        report.step("save unread", topic, written.records() + " records");
+        return written;
     }
 
     private static Manifest.Offset inCopy(Manifest.Offset old, TreeMap<Long, Long> counts) {

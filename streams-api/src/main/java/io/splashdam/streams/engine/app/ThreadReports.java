@@ -56,7 +56,7 @@ public final class ThreadReports {
         Set<TaskId> tasks = new HashSet<>();
         AppStores open = app.stores();
         if (open != null) {
-            open.positions().all().keySet().forEach(part -> tasks.add(part.task()));
+            open.positions().all().keySet().forEach(taskStore -> tasks.add(taskStore.task()));
         }
         threads.forEach(thread -> tasks.removeAll(thread.taskIds()));
         return tasks;
@@ -87,11 +87,11 @@ public final class ThreadReports {
         Map<String, Map<Integer, LagInfo>> lags = new TreeMap<>();
         AppStores open = app.stores();
         if (open != null) {
-            open.positions().all().forEach((part, position) -> {
+            open.positions().all().forEach((taskStore, position) -> {
                 long end = app.context().logClient().endOffset(position.changelog());
-                boolean isRunning = threads.stream().anyMatch(thread -> thread.runs(part.task()));
-                lags.computeIfAbsent(part.store(), any -> new TreeMap<>())
-                        .put(part.task().partition(), new LagInfo(isRunning ? end : position.offset(), end));
+                boolean isRunning = threads.stream().anyMatch(thread -> thread.runs(taskStore.task()));
+                lags.computeIfAbsent(taskStore.store(), any -> new TreeMap<>())
+                        .put(taskStore.task().partition(), new LagInfo(isRunning ? end : position.offset(), end));
             });
         }
         return lags;

@@ -61,11 +61,11 @@ final class ClassChange {
             reasons.add(place + " has changed from " + before.label() + " to " + now.label()
                     + ". Restore its type, and add a field for the new one.");
         } else if (now.kind() == Kind.LIST || now.kind() == Kind.MAP) {
-            for (int i = 0; i < now.parts().size(); i++) {
+            for (int i = 0; i < now.components().size(); i++) {
                 compare(
                         "The content of " + place,
-                        before.parts().get(i),
-                        now.parts().get(i));
+                        before.components().get(i),
+                        now.components().get(i));
             }
         } else if (before.kind() == now.kind() && compared.add(List.of(before, now))) {
             compareMembers(before, now);

@@ -16,9 +16,9 @@ record ClassShapes(Map<String, Shape> roots, Map<String, List<Member>> classes) 
         PRIMITIVE,
         /** A class of the JDK, such as {@code Long} or {@code Instant}. */
         SCALAR,
-        /** A collection or an array. Its part is the type of the elements. */
+        /** A collection or an array. Its component is the type of the elements. */
         LIST,
-        /** Its parts are the types of the keys and of the values. */
+        /** Its components are the types of the keys and of the values. */
         MAP,
         /** Its members are the fields. */
         OBJECT,
@@ -38,7 +38,7 @@ record ClassShapes(Map<String, Shape> roots, Map<String, List<Member>> classes) 
      * @param name is unique among the classes
      * @param label the name for messages
      */
-    record Shape(Kind kind, String name, String label, List<Shape> parts) {}
+    record Shape(Kind kind, String name, String label, List<Shape> components) {}
 
     /** @param names the name that is written, followed by its aliases */
     record Member(List<String> names, Shape shape) {

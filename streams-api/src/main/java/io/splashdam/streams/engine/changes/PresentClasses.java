@@ -62,11 +62,11 @@ final class PresentClasses {
         } else if (raw.isPrimitive()) {
             return new Shape(Kind.PRIMITIVE, ClassUtil.wrapperType(raw).getSimpleName(), raw.getName(), List.of());
         } else if (type.isContainerType() && raw != byte[].class && raw != char[].class) {
-            List<Shape> parts = Stream.of(type.getKeyType(), type.getContentType())
+            List<Shape> components = Stream.of(type.getKeyType(), type.getContentType())
                     .filter(Objects::nonNull)
                     .map(this::shape)
                     .toList();
-            return new Shape(type.isMapLikeType() ? Kind.MAP : Kind.LIST, "", raw.getSimpleName(), parts);
+            return new Shape(type.isMapLikeType() ? Kind.MAP : Kind.LIST, "", raw.getSimpleName(), components);
         } else if (ClassFields.isOfJdk(raw)) {
             return plain(Modifier.isAbstract(raw.getModifiers()) && !raw.isArray() ? Kind.CUSTOM : Kind.SCALAR, raw);
         }

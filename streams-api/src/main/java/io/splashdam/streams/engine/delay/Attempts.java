@@ -124,9 +124,10 @@ public final class Attempts {
         }
 
         static @Nullable Position of(String text) {
-            Matcher parts = TEXT.matcher(text);
-            return parts.matches()
-                    ? new Position(parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3)))
+            Matcher matcher = TEXT.matcher(text);
+            return matcher.matches()
+                    ? new Position(
+                            matcher.group(1), Integer.parseInt(matcher.group(2)), Long.parseLong(matcher.group(3)))
                     : null;
         }
 

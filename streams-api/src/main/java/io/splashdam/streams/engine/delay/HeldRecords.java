@@ -60,7 +60,7 @@ public final class HeldRecords {
     private final Consumer<Row> next;
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
-    private final ByteSink part = new ByteSink(256);
+    private final ByteSink scratch = new ByteSink(256);
     private Punctuations.Scheduled call;
     // The time of the next punctuation. No record is due earlier.
     private long callMs;
@@ -179,7 +179,7 @@ public final class HeldRecords {
     }
 
     private void write(Field field, Codec<?> serde) {
-        StoredRow.writeSized(field.isNull() ? null : field.toArray(serde, part), value);
+        StoredRow.writeSized(field.isNull() ? null : field.toArray(serde, scratch), value);
     }
 
     private void callAt(long atMs) {

@@ -36,14 +36,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the {@link Composite} of a collection, a map, an {@code Optional} or a known pair. Thread-safe. */
-// The parts are read with the classes that they were written with.
+// The components are read with the classes that they were written with.
 @SuppressWarnings({"unchecked", "rawtypes"})
 final class Containers {
     private final DeclaredTypes types;
     private final Comparators comparators;
     private final Map<String, Composite> byName = new HashMap<>();
 
-    /** The classes that need no more than their parts. */
+    /** The classes that need no more than their components. */
     private final Map<Class<?>, Composite> byClass = new HashMap<>();
 
     /** Has an entry for each kind except {@code SPECIAL}. */
@@ -53,7 +53,7 @@ final class Containers {
         this.types = types;
         this.comparators = new Comparators(types);
         addOrdinary();
-        addWithFirstPart();
+        addWithFirstComponent();
         addPair(TimeWindow.class, Window::start, Window::end, TimeWindow::new);
         addPair(SessionWindow.class, Window::start, Window::end, SessionWindow::new);
         addPair(Windowed.class, key -> key.key(), key -> key.window(), Windowed<Object>::new);
@@ -64,7 +64,7 @@ final class Containers {
                         "optional",
                         Optional.class,
                         value -> ((Optional<?>) value).stream().toList(),
-                        parts -> parts.stream().findAny()));
+                        components -> components.stream().findAny()));
         Stream.concat(byClass.values().stream(), byKind.values().stream())
                 .forEach(each -> byName.put(each.name(), each));
     }
@@ -82,8 +82,8 @@ final class Containers {
         add("concurrentmap", ConcurrentHashMap::new);
     }
 
-    /** These containers begin with a part from which an empty one is created: a comparator, or a constant of the enum. */
-    private void addWithFirstPart() {
+    /** These containers begin with a component from which an empty one is created: a comparator, or a constant of the enum. */
+    private void addWithFirstComponent() {
         addSorted(CollectionKind.SORTED_SET, "sortedset", TreeSet::new);
         addSorted(CollectionKind.SORTED_MAP, "sortedmap", TreeMap::new);
         addSorted(CollectionKind.PRIORITY_QUEUE, "priorityqueue", PriorityQueue::new);
@@ -152,21 +152,25 @@ final class Containers {
     }
 
     private static Composite of(String name, Supplier<Object> empty) {
-        return new Composite(name, empty.get().getClass(), Containers::parts, parts -> fill(empty.get(), parts));
+        return new Composite(
+                name, empty.get().getClass(), Containers::components, components -> fill(empty.get(), components));
     }
 
     private static Composite of(
-            String name, Class<?> readAs, Function<Object, Object> firstPart, Function<Object, Object> empty) {
+            String name, Class<?> readAs, Function<Object, Object> firstComponent, Function<Object, Object> empty) {
         Function<Object, Collection<?>> split = value -> {
-            List<Object> parts = new ArrayList<>(List.of(new Composite.Header(firstPart.apply(value))));
-            parts.addAll(parts(value));
-            return parts;
+            List<Object> components = new ArrayList<>(List.of(new Composite.Header(firstComponent.apply(value))));
+            components.addAll(components(value));
+            return components;
         };
         return new Composite(
-                name, readAs, split, parts -> fill(empty.apply(parts.get(0)), parts.subList(1, parts.size())));
+                name,
+                readAs,
+                split,
+                components -> fill(empty.apply(components.get(0)), components.subList(1, components.size())));
     }
 
-    private static Collection<?> parts(Object container) {
+    private static Collection<?> components(Object container) {
         if (container instanceof Map<?, ?> map) {
             return map.entrySet().stream()
                     .map(entry -> new Composite.Entry(entry.getKey(), entry.getValue(), Object.class))
@@ -175,12 +179,12 @@ final class Containers {
         return (Collection<?>) container;
     }
 
-    /** Adds the parts that have been read to an empty collection or map, and returns it. */
-    static <T> T fill(T container, List<?> parts) {
+    /** Adds the components that have been read to an empty collection or map, and returns it. */
+    static <T> T fill(T container, List<?> components) {
         if (container instanceof Map map) {
-            parts.forEach(pair -> map.put(((List<?>) pair).get(0), ((List<?>) pair).get(1)));
+            components.forEach(pair -> map.put(((List<?>) pair).get(0), ((List<?>) pair).get(1)));
         } else {
-            ((Collection) container).addAll(parts);
+            ((Collection) container).addAll(components);
         }
         return container;
     }
@@ -221,6 +225,9 @@ final class Containers {
             Class<T> type, Function<T, A> first, Function<T, B> second, BiFunction<A, B, T> join) {
         String name = type.getSimpleName().toLowerCase(Locale.ROOT);
         Function<Object, Collection<?>> split = pair -> Arrays.asList(first.apply((T) pair), second.apply((T) pair));
-        byClass.put(type, new Composite(name, type, split, parts -> join.apply((A) parts.get(0), (B) parts.get(1))));
+        byClass.put(
+                type,
+                new Composite(
+                        name, type, split, components -> join.apply((A) components.get(0), (B) components.get(1))));
     }
 }

@@ -71,9 +71,9 @@ final class DeclaredTypes {
         names.forEach((type, name) -> classes.put(name, type));
     }
 
-    private void declare(List<Class<?>> roots, Function<Class<?>, Stream<Type>> parts) {
+    private void declare(List<Class<?>> roots, Function<Class<?>, Stream<Type>> components) {
         Set<Class<?>> found = new HashSet<>();
-        roots.forEach(type -> collect(type, parts, found));
+        roots.forEach(type -> collect(type, components, found));
         addNames(found);
         declared.addAll(found);
     }
@@ -90,14 +90,14 @@ final class DeclaredTypes {
         }
     }
 
-    private static void collect(Type generic, Function<Class<?>, Stream<Type>> parts, Set<Class<?>> found) {
+    private static void collect(Type generic, Function<Class<?>, Stream<Type>> components, Set<Class<?>> found) {
         JavaType type = TypeFactory.defaultInstance().constructType(generic);
         Class<?> raw = type.getRawClass();
-        type.getBindings().getTypeParameters().forEach(each -> collect(each, parts, found));
+        type.getBindings().getTypeParameters().forEach(each -> collect(each, components, found));
         boolean isCollection = type.isCollectionLikeType() || type.isMapLikeType();
         // Jackson would load the class that the JSON of a Class names.
         if (!isCollection && !raw.isPrimitive() && raw != Class.class && !BUILT_IN.contains(raw) && found.add(raw)) {
-            parts.apply(raw).forEach(each -> collect(each, parts, found));
+            components.apply(raw).forEach(each -> collect(each, components, found));
         }
     }
 

@@ -20,7 +20,7 @@ final class DslBranches<K, V> implements BranchedKStream<K, V> {
     private final DslStream<K, V> stream;
     private final String node;
     private final Choices choices = new Choices();
-    private final Map<String, KStream<K, V>> parts = new LinkedHashMap<>();
+    private final Map<String, KStream<K, V>> streams = new LinkedHashMap<>();
 
     private static final class Choices implements Branch.Branches {
         private final List<BiPredicate<@Nullable Object, @Nullable Object>> predicates = new ArrayList<>();
@@ -74,12 +74,12 @@ final class DslBranches<K, V> implements BranchedKStream<K, V> {
     @Override
     public Map<String, KStream<K, V>> defaultBranch(Branched<K, V> branched) {
         choices.defaultName = add(branched, 0);
-        return Map.copyOf(parts);
+        return Map.copyOf(streams);
     }
 
     @Override
     public Map<String, KStream<K, V>> noDefaultBranch() {
-        return Map.copyOf(parts);
+        return Map.copyOf(streams);
     }
 
     private String add(Branched<K, V> branched, int number) {
@@ -87,16 +87,16 @@ final class DslBranches<K, V> implements BranchedKStream<K, V> {
         graph.newName("KSTREAM-BRANCH-"); // a number is used up: Kafka Streams does so
         String name = node + (named != null ? named.name() : String.valueOf(number));
         graph.addProcessor(name, node, PassThrough.factory());
-        KStream<K, V> part = stream.at(name);
+        KStream<K, V> branchStream = stream.at(name);
         if (branched.function() != null) {
-            KStream<K, V> made = branched.function().apply(part);
+            KStream<K, V> made = branched.function().apply(branchStream);
             if (made != null) {
-                parts.put(name, made);
+                streams.put(name, made);
             }
         } else if (branched.consumer() != null) {
-            branched.consumer().accept(part);
+            branched.consumer().accept(branchStream);
         } else {
-            parts.put(name, part);
+            streams.put(name, branchStream);
         }
         return name;
     }

@@ -53,13 +53,13 @@ public final class TaggedCodec implements CodecSerde<Object> {
 
     /**
      * @param output also names the class if it belongs to a sealed type
-     * @param parts null unless the class can be written field by field
+     * @param components null unless the class can be written field by field
      * @param isOpen true if it is always written in this way
      */
     private record Form(
             Codec<Object> plain,
             Codec<Object> output,
-            @Nullable Composite parts,
+            @Nullable Composite components,
             boolean isOpen) {}
 
     private TaggedCodec(DeclaredTypes types, boolean isKey, String tagStart) {
@@ -120,16 +120,17 @@ public final class TaggedCodec implements CodecSerde<Object> {
                         + container.readAs().getSimpleName() + "; declare the field as a List, a Set or a Map");
             }
             writeTag(container.name(), into);
-            writeParts(container.split().apply(value), isKey && (value instanceof Set || value instanceof Map), into);
+            writeComponents(
+                    container.split().apply(value), isKey && (value instanceof Set || value instanceof Map), into);
             return;
         }
         Class<?> type = types.classOfValue(value);
         writeTag(types.nameOf(type), into);
         Form form = form(type);
-        if (form.isOpen && form.parts != null) {
-            writeParts(form.parts.split().apply(value), false, into);
-        } else if (!isKey && form.parts != null) {
-            writeJsonOrFields(value, form.plain.forState(), form.parts, into);
+        if (form.isOpen && form.components != null) {
+            writeComponents(form.components.split().apply(value), false, into);
+        } else if (!isKey && form.components != null) {
+            writeJsonOrFields(value, form.plain.forState(), form.components, into);
         } else if (form.plain.forState() instanceof CheckedJson<Object> json) {
             // A key has one form, so that its bytes never change.
             json.write(value, json.doubt(value), into);
@@ -146,7 +147,7 @@ public final class TaggedCodec implements CodecSerde<Object> {
             return;
         }
         try {
-            writeParts(fields.split().apply(value), false, into);
+            writeComponents(fields.split().apply(value), false, into);
         } catch (LostValue e) {
             if (isJsonFirst || !tryJson(value, json, doubt, into)) {
                 throw e;
@@ -174,26 +175,27 @@ public final class TaggedCodec implements CodecSerde<Object> {
         into.writeByte(':');
     }
 
-    /** Appends nothing if a part cannot be written. */
-    private void writeParts(Collection<?> parts, boolean isSorted, ByteSink into) {
+    /** Appends nothing if a component cannot be written. */
+    private void writeComponents(Collection<?> components, boolean isSorted, ByteSink into) {
         List<byte[]> written = new ArrayList<>();
         int index = 0;
-        for (Object part : parts) {
-            if (part instanceof Composite.Header header) {
+        for (Object component : components) {
+            if (component instanceof Composite.Header header) {
                 written.add(bytesOf(header.value(), Object.class));
                 continue;
             }
             try {
-                written.add(part instanceof Composite.Entry entry ? bytesOf(entry) : bytesOf(part, Object.class));
+                written.add(
+                        component instanceof Composite.Entry entry ? bytesOf(entry) : bytesOf(component, Object.class));
             } catch (LostValue e) {
-                throw e.in(String.valueOf(part instanceof Composite.Entry entry ? entry.key() : (Object) index));
+                throw e.in(String.valueOf(component instanceof Composite.Entry entry ? entry.key() : (Object) index));
             }
             index++;
         }
         if (isSorted) {
             written.sort(Arrays::compare);
         }
-        written.forEach(part -> StoredRow.writeSized(part, into));
+        written.forEach(component -> StoredRow.writeSized(component, into));
     }
 
     private byte[] bytesOf(Composite.Entry entry) {
@@ -204,16 +206,16 @@ public final class TaggedCodec implements CodecSerde<Object> {
         return Arrays.copyOf(bytes.array(), bytes.size());
     }
 
-    private byte @Nullable [] bytesOf(@Nullable Object part, Class<?> declared) {
-        if (part == null) {
+    private byte @Nullable [] bytesOf(@Nullable Object component, Class<?> declared) {
+        if (component == null) {
             return null;
         }
         var bytes = new ByteSink(64);
         try {
-            if (part instanceof String text) {
+            if (component instanceof String text) {
                 StandardCodecs.STRING.serialize(text, bytes);
             } else {
-                writeTagged(part, declared, bytes);
+                writeTagged(component, declared, bytes);
             }
         } catch (SerdeMismatch undeclared) {
             throw new LostValue(String.valueOf(undeclared.getMessage()));
@@ -235,17 +237,17 @@ public final class TaggedCodec implements CodecSerde<Object> {
         Composite composite = containers.named(name);
         if (composite == null) {
             Form form = form(types.classOf(name));
-            composite = form.parts;
+            composite = form.components;
             // The bytes decide, because the form depends on the value. A length begins below any JSON.
             if (composite == null || (rest.hasRemaining() && bytes[rest.position()] >= ' ')) {
                 return form.plain.forState().deserialize(bytes, rest.position(), rest.remaining());
             }
         }
-        List<Object> parts = new ArrayList<>();
+        List<Object> components = new ArrayList<>();
         while (rest.hasRemaining()) {
-            parts.add(deserializer().deserialize("", StoredRow.readSized(rest)));
+            components.add(deserializer().deserialize("", StoredRow.readSized(rest)));
         }
-        return composite.join().apply(parts);
+        return composite.join().apply(components);
     }
 
     /** Returns the codec that writes an object's class without a tag. */
@@ -263,13 +265,13 @@ public final class TaggedCodec implements CodecSerde<Object> {
         Class<?> sealed = SealedTypes.parentOf(type);
         Codec<Object> plain = codec(serde);
         JsonClass json = plain.jsonClass();
-        Composite parts = json == null ? null : ObjectParts.of(type, json.mapper());
+        Composite components = json == null ? null : ObjectFields.of(type, json.mapper());
         // The JSON of a data class has its default values, so only its keys need a fixed form.
-        boolean mayBeOpen = parts != null && (isKey || type.isRecord());
+        boolean mayBeOpen = components != null && (isKey || type.isRecord());
         return new Form(
                 plain,
                 sealed == null ? plain : codec(serdeOf(sealed)),
-                parts,
+                components,
                 mayBeOpen && DeclaredTypes.isOpen(type, new HashSet<>()));
     }
 

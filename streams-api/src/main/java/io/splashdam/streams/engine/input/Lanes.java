@@ -118,10 +118,10 @@ final class Lanes {
             }
         }
         for (Lane lane : all()) {
-            SourceBatch part = taken.get(lane);
-            if (part != null) {
-                part.end(batch.nextOffset(), 0);
-                lane.add(part);
+            SourceBatch ofLane = taken.get(lane);
+            if (ofLane != null) {
+                ofLane.end(batch.nextOffset(), 0);
+                lane.add(ofLane);
             } else if (lane.addedOffset() >= cursor) {
                 lane.advanceTo(Math.max(lane.addedOffset(), skippedFrom.getOrDefault(lane, batch.nextOffset())));
             }

@@ -134,9 +134,9 @@ public final class AppStores implements StoreOpener {
 
     @Override
     public RestoreProgress onStandbyUpdate(TaskId task, String store) {
-        StorePositions.TaskStore part = new StorePositions.TaskStore(task, store);
+        StorePositions.TaskStore taskStore = new StorePositions.TaskStore(task, store);
         TopicPartition changelog = changelog(task, store);
-        return positions.tracking(part, changelog, standbys.of(part, KafkaPartitions.of(changelog)));
+        return positions.tracking(taskStore, changelog, standbys.of(taskStore, KafkaPartitions.of(changelog)));
     }
 
     @Override

@@ -24,17 +24,17 @@ public final class StandbyReports {
     }
 
     /** Returns the receiver of a store's next update. */
-    RestoreProgress of(StorePositions.TaskStore part, TopicPartition changelog) {
+    RestoreProgress of(StorePositions.TaskStore taskStore, TopicPartition changelog) {
         StandbyUpdateListener target = listener;
         return target == null
                 ? RestoreProgress.NONE
-                : following.computeIfAbsent(part, any -> new Report(target, part, changelog));
+                : following.computeIfAbsent(taskStore, any -> new Report(target, taskStore, changelog));
     }
 
     /** Reports the end of the updates, if the task was a standby. */
     void suspend(TaskId task, SuspendReason reason) {
-        for (StorePositions.TaskStore part : following.keySet()) {
-            Report report = part.task().equals(task) ? following.remove(part) : null;
+        for (StorePositions.TaskStore taskStore : following.keySet()) {
+            Report report = taskStore.task().equals(task) ? following.remove(taskStore) : null;
             if (report != null) {
                 report.suspend(reason);
             }
@@ -44,16 +44,16 @@ public final class StandbyReports {
     /** Owned by the thread that has locked the task. */
     private static final class Report implements RestoreProgress {
         private final StandbyUpdateListener listener;
-        private final StorePositions.TaskStore part;
+        private final StorePositions.TaskStore taskStore;
         private final TopicPartition changelog;
         private boolean hasStarted;
         private long nextOffset;
         private long endOffset;
         private long reportedRecords;
 
-        Report(StandbyUpdateListener listener, StorePositions.TaskStore part, TopicPartition changelog) {
+        Report(StandbyUpdateListener listener, StorePositions.TaskStore taskStore, TopicPartition changelog) {
             this.listener = listener;
-            this.part = part;
+            this.taskStore = taskStore;
             this.changelog = changelog;
         }
 
@@ -64,7 +64,7 @@ public final class StandbyReports {
             reportedRecords = 0;
             if (!hasStarted) {
                 hasStarted = true;
-                listener.onUpdateStart(changelog, part.store(), nextOffset);
+                listener.onUpdateStart(changelog, taskStore.store(), nextOffset);
             }
         }
 
@@ -73,14 +73,19 @@ public final class StandbyReports {
             nextOffset = next;
             if (recordsSoFar > reportedRecords) {
                 listener.onBatchLoaded(
-                        changelog, part.store(), part.task(), next - 1, recordsSoFar - reportedRecords, endOffset);
+                        changelog,
+                        taskStore.store(),
+                        taskStore.task(),
+                        next - 1,
+                        recordsSoFar - reportedRecords,
+                        endOffset);
             }
             reportedRecords = recordsSoFar;
         }
 
         void suspend(SuspendReason reason) {
             try {
-                listener.onUpdateSuspended(changelog, part.store(), nextOffset - 1, endOffset, reason);
+                listener.onUpdateSuspended(changelog, taskStore.store(), nextOffset - 1, endOffset, reason);
             } catch (RuntimeException e) {
                 // The stores of the task must still be released.
                 log.error("The standby update listener has failed for {}", changelog, e);

@@ -20,32 +20,32 @@ public final class StorePositions {
     public record ChangelogPosition(TopicPartition changelog, long offset, long endOffset) {}
 
     /** Returns a listener that records the progress of a restoration and then calls the given listener. */
-    RestoreProgress tracking(TaskStore part, TopicPartition changelog, RestoreProgress by) {
+    RestoreProgress tracking(TaskStore taskStore, TopicPartition changelog, RestoreProgress by) {
         return new RestoreProgress() {
             private long endOffset;
 
             @Override
             public void onPlanned(RestorePlan plan) {
                 endOffset = plan.to();
-                positions.put(part, new ChangelogPosition(changelog, from(plan), endOffset));
+                positions.put(taskStore, new ChangelogPosition(changelog, from(plan), endOffset));
                 by.onPlanned(plan);
             }
 
             @Override
             public void onRestored(long nextOffset, long recordsSoFar) {
-                positions.put(part, new ChangelogPosition(changelog, nextOffset, endOffset));
+                positions.put(taskStore, new ChangelogPosition(changelog, nextOffset, endOffset));
                 by.onRestored(nextOffset, recordsSoFar);
             }
         };
     }
 
     /** Records that a store has been restored to the end offset of the plan. */
-    void reached(TaskStore part, TopicPartition changelog, RestorePlan plan) {
-        positions.put(part, new ChangelogPosition(changelog, plan.to(), plan.to()));
+    void reached(TaskStore taskStore, TopicPartition changelog, RestorePlan plan) {
+        positions.put(taskStore, new ChangelogPosition(changelog, plan.to(), plan.to()));
     }
 
     void released(TaskId task) {
-        positions.keySet().removeIf(part -> part.task().equals(task));
+        positions.keySet().removeIf(taskStore -> taskStore.task().equals(task));
     }
 
     public Map<TaskStore, ChangelogPosition> all() {
@@ -55,7 +55,8 @@ public final class StorePositions {
     /** Returns for each task the sum of an offset of its stores. */
     public Map<TaskId, Long> sums(ToLongFunction<ChangelogPosition> offset) {
         Map<TaskId, Long> sums = new HashMap<>();
-        positions.forEach((part, position) -> sums.merge(part.task(), offset.applyAsLong(position), Long::sum));
+        positions.forEach(
+                (taskStore, position) -> sums.merge(taskStore.task(), offset.applyAsLong(position), Long::sum));
         return sums;
     }
 

@@ -30,14 +30,14 @@ public record SnapshotState(long number, long transactions, boolean isOpen) {
 
     /** Returns {@link #NONE} for a missing or unknown value. */
     public static SnapshotState parse(@Nullable String text) {
-        Matcher parts = TEXT.matcher(text == null ? "" : text);
-        if (!parts.matches()) {
+        Matcher matcher = TEXT.matcher(text == null ? "" : text);
+        if (!matcher.matches()) {
             return NONE;
         }
         return new SnapshotState(
-                Long.parseLong(parts.group(1)),
-                Long.parseLong(parts.group(2)),
-                parts.group(3).equals("open"));
+                Long.parseLong(matcher.group(1)),
+                Long.parseLong(matcher.group(2)),
+                matcher.group(3).equals("open"));
     }
 
     /** Returns the state of this snapshot if it ends without further records. */

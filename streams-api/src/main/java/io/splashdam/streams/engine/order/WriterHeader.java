@@ -62,11 +62,11 @@ public final class WriterHeader {
     /** Returns the writer. It does not depend on any plan, because commits keep the progress of each writer. */
     static long read(ByteBuffer bytes, int partition, TimedPosition into) {
         long application = Varlongs.read(bytes);
-        long part = Varlongs.read(bytes);
+        long packed = Varlongs.read(bytes);
         long task = Varlongs.read(bytes);
         into.setTimes(WatermarkInput.NONE, bytes.hasRemaining() ? Varlongs.read(bytes) : HeldTimes.NOTHING);
-        return application >> 24 != 1 || (part % 2 == 1 && task == partition)
+        return application >> 24 != 1 || (packed % 2 == 1 && task == partition)
                 ? PositionHeader.NO_WRITER
-                : -Math.abs(application << 32 | (part / 2) << PipelineGraph.PARTITION_BITS | task);
+                : -Math.abs(application << 32 | (packed / 2) << PipelineGraph.PARTITION_BITS | task);
     }
 }

@@ -103,7 +103,7 @@ final class KafkaStreamsSettings extends SettingTable {
         define("num.stream.threads", Type.INT, 1)
                 .means(
                         "The [threads](../operating/scaling.md#threads) that run tasks. Tasks that `exchange=local` connects commit on one thread, and"
-                                + " the other threads run their stateless first part.");
+                                + " the other threads run their first, stateless operators.");
         define(
                         "processing.guarantee",
                         Type.STRING,

@@ -23,7 +23,7 @@ final class ChangeCodec {
     private static final int BOTH = 2;
     private static final int FIRST_WITH_LATEST = 3;
 
-    private final ByteSink part = new ByteSink(256);
+    private final ByteSink scratch = new ByteSink(256);
 
     /** Returns true if the row has an old or a new value. */
     static boolean isChange(Row in) {
@@ -35,13 +35,13 @@ final class ChangeCodec {
         boolean hasOld = !old.isNull();
         boolean hasNew = !in.value().isNull();
         if (hasNew) {
-            part.clear();
-            in.value().serialize(serde, part);
+            scratch.clear();
+            in.value().serialize(serde, scratch);
             if (hasOld) {
                 // The format uses a signed varint, which is zigzag-encoded.
-                into.writeUnsignedVarint(part.size() << 1);
+                into.writeUnsignedVarint(scratch.size() << 1);
             }
-            into.write(part.array(), 0, part.size());
+            into.write(scratch.array(), 0, scratch.size());
         }
         if (hasOld) {
             old.serialize(serde, into);

@@ -95,13 +95,13 @@ public record TopologyGraph(
 
     private TopologyGraph withNodes(UnaryOperator<TopologyNode> change, Map<String, Repartition> topics) {
         Map<String, TopologyNode> changed = new LinkedHashMap<>(nodes);
-        List<SubTopology> parts = new ArrayList<>();
+        List<SubTopology> rebuilt = new ArrayList<>();
         for (SubTopology part : subTopologies) {
-            List<TopologyNode> ofPart = part.nodes().stream().map(change).toList();
-            ofPart.forEach(node -> changed.put(node.name(), node));
-            parts.add(new SubTopology(part.id(), ofPart, part.stores()));
+            List<TopologyNode> changedNodes = part.nodes().stream().map(change).toList();
+            changedNodes.forEach(node -> changed.put(node.name(), node));
+            rebuilt.add(new SubTopology(part.id(), changedNodes, part.stores()));
         }
-        return new TopologyGraph(changed, stores, storeSerdes, topics, joined, parts, globals, tableUses, callSites);
+        return new TopologyGraph(changed, stores, storeSerdes, topics, joined, rebuilt, globals, tableUses, callSites);
     }
 
     TopologyGraph merged() {
@@ -122,7 +122,7 @@ public record TopologyGraph(
     TopologyGraph withStores(UnaryOperator<StoreSpec> change) {
         Map<String, StoreSpec> changed = new LinkedHashMap<>(stores);
         changed.replaceAll((name, spec) -> change.apply(spec));
-        UnaryOperator<List<SubTopology>> parts = all -> all.stream()
+        UnaryOperator<List<SubTopology>> withUsedStores = all -> all.stream()
                 .map(part -> new SubTopology(
                         part.id(),
                         part.nodes(),
@@ -136,8 +136,8 @@ public record TopologyGraph(
                 storeSerdes,
                 repartitions,
                 joined,
-                parts.apply(subTopologies),
-                parts.apply(globals),
+                withUsedStores.apply(subTopologies),
+                withUsedStores.apply(globals),
                 tableUses,
                 callSites);
     }

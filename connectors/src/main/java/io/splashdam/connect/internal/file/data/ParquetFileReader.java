@@ -50,7 +50,7 @@ final class ParquetFileReader implements DataFileReader {
             return Result.CHANGED;
         }
         if (file.size() == 0) {
-            // Some writers leave an empty file for a part without rows.
+            // Some writers leave an empty file for a partition without rows.
             isFinished = true;
             return Result.END;
         }

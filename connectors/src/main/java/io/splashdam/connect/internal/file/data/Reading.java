@@ -124,7 +124,7 @@ final class Reading {
         delivered += span.reading() == number ? span.count() : 0;
         int last = spans.size() - 1;
         if (last >= 0 && spans.get(last).isContinuedBy(span)) {
-            spans.set(last, spans.get(last).part(spans.get(last).first(), span.end()));
+            spans.set(last, spans.get(last).slice(spans.get(last).first(), span.end()));
             storedSpans = Math.min(storedSpans, last);
         } else {
             spans.add(span);
@@ -170,7 +170,7 @@ final class Reading {
     List<Span> without(RecordIds removed) {
         return spans().stream()
                 .flatMap(span -> removed.divide(span).stream())
-                .filter(part -> removed.indexOf(part.first()) < 0)
+                .filter(slice -> removed.indexOf(slice.first()) < 0)
                 .toList();
     }
 }

@@ -33,7 +33,7 @@ final class RecordIds {
     private void add(Span span) {
         Span last = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
         if (last != null && span.first() <= last.end()) {
-            ranges.set(ranges.size() - 1, last.part(last.first(), Math.max(last.end(), span.end())));
+            ranges.set(ranges.size() - 1, last.slice(last.first(), Math.max(last.end(), span.end())));
         } else {
             ranges.add(new Span(span.first(), span.count(), span.sinceMs(), null));
         }
@@ -58,21 +58,21 @@ final class RecordIds {
     Span at(long index) {
         int range = floor(firstIndexes, index);
         long id = firstIds[range] + index - firstIndexes[range];
-        return ranges.get(range).part(id, id + 1);
+        return ranges.get(range).slice(id, id + 1);
     }
 
-    /** Divides a span into parts whose records are all among these, or are all not among these. */
+    /** Divides a span into slices whose records are all among these, or are all not among these. */
     List<Span> divide(Span span) {
-        List<Span> parts = new ArrayList<>();
+        List<Span> slices = new ArrayList<>();
         for (long from = span.first(); from < span.end(); ) {
             int range = floor(firstIds, from);
             long nextRange = range + 1 < firstIds.length ? firstIds[range + 1] : Long.MAX_VALUE;
             long to =
                     Math.min(span.end(), indexOf(from) >= 0 ? ranges.get(range).end() : nextRange);
-            parts.add(span.part(from, to));
+            slices.add(span.slice(from, to));
             from = to;
         }
-        return parts;
+        return slices;
     }
 
     private static int floor(long[] sorted, long value) {

@@ -62,7 +62,7 @@ record Span(long first, long count, long sinceMs, @Nullable Long hash) {
     }
 
     /** Returns the records from one id up to, but not including, another. */
-    Span part(long from, long to) {
+    Span slice(long from, long to) {
         return new Span(from, to - from, sinceMs, hash);
     }
 }

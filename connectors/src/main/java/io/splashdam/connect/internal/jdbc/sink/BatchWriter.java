@@ -27,7 +27,7 @@ final class BatchWriter {
     /** Null until the first records have created the table. */
     private @Nullable SinkTable table;
 
-    /** The next offsets of the parts of the current {@link #write} that are already committed. */
+    /** The next offsets of the batches of the current {@link #write} that are already committed. */
     private final Map<TopicPartition, Long> committed = new HashMap<>();
 
     /** Adds its own changes to the transactions. */
@@ -144,7 +144,7 @@ final class BatchWriter {
 
     /**
      * Finds the row that violates a deferred constraint, which the database checks only at the commit. Commits smaller
-     * and smaller parts, each with its offsets, until the row is alone.
+     * and smaller batches, each with its offsets, until the row is alone.
      */
     private void commitHalves(List<RowChange> changes, Map<TopicPartition, Long> nextOffsets, SQLException failure)
             throws SQLException, IOException, RejectedRecords {

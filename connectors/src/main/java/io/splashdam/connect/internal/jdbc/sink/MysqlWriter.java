@@ -40,12 +40,12 @@ final class MysqlWriter {
         } else if (hasInstants) {
             execute("SET @splashdam_time_zone = @@time_zone, time_zone = '+00:00'");
             try {
-                similar.guard(changes, () -> writeParts(statement, changes));
+                similar.guard(changes, () -> writeChunks(statement, changes));
             } finally {
                 execute("SET time_zone = @splashdam_time_zone");
             }
         } else {
-            similar.guard(changes, () -> writeParts(statement, changes));
+            similar.guard(changes, () -> writeChunks(statement, changes));
         }
     }
 
@@ -62,11 +62,11 @@ final class MysqlWriter {
         return false;
     }
 
-    private void writeParts(RowStatement statement, List<RowChange> changes) throws SQLException {
+    private void writeChunks(RowStatement statement, List<RowChange> changes) throws SQLException {
         RepeatedSql repeated = statement.repeated();
         int from = 0;
         while (from < changes.size()) {
-            int to = repeated == null ? from + 1 : endOfPart(statement, changes, from);
+            int to = repeated == null ? from + 1 : endOfChunk(statement, changes, from);
             if (repeated == null || to == from + 1) {
                 writeOne(statement, changes.subList(from, to));
             } else {
@@ -76,7 +76,7 @@ final class MysqlWriter {
         }
     }
 
-    private static int endOfPart(RowStatement statement, List<RowChange> changes, int from) {
+    private static int endOfChunk(RowStatement statement, List<RowChange> changes, int from) {
         int maxRows = Math.min(
                 MAX_ROWS, MAX_PARAMETERS / Math.max(1, statement.parameters().size()));
         long chars = 0;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes changes after the database has rejected at least one of them. A part that fails is rolled back to its
+ * Writes changes after the database has rejected at least one of them. A batch that fails is rolled back to its
  * savepoint and divided, until each rejected row has been tried on its own.
  *
  * <p>An error is attributed to a row if the row fails on its own, and the same statement succeeds without a row. This

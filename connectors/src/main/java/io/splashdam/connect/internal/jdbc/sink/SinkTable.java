@@ -269,17 +269,17 @@ public final class SinkTable {
         }
         byte[] undone = Withdrawal.undoneValue(record.headers());
         @Nullable
-        Object[] parts = undone == null || sink.usesRecordKey() ? key.read(record.key()) : key.readValue(undone);
+        Object[] keyValues = undone == null || sink.usesRecordKey() ? key.read(record.key()) : key.readValue(undone);
         if (undone != null && !sink.createsTable() && !isWholeRow(undone)) {
             throw new BadRowException(
-                    "the row " + Arrays.toString(parts) + " has columns that another program may have written");
+                    "the row " + Arrays.toString(keyValues) + " has columns that another program may have written");
         }
         @Nullable Object[] values = fields.absent();
-        for (int i = 0; i < parts.length; i++) {
+        for (int i = 0; i < keyValues.length; i++) {
             int index = layout.keys().get(i);
             values[index] = layout.columns()
                     .get(index)
-                    .convert(parts[i], key.typeOf(record, layout.fields().get(index)));
+                    .convert(keyValues[i], key.typeOf(record, layout.fields().get(index)));
         }
         return new RowChange(record, statements.delete(), values);
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param constructor takes the first fields, which are all fields of a record
  */
-record ObjectParts(Class<?> type, List<StoredField> fields, Constructor<?> constructor, ObjectMapper mapper) {
+record ObjectFields(Class<?> type, List<StoredField> fields, Constructor<?> constructor, ObjectMapper mapper) {
     /** Returns null if the fields are hidden, or if no constructor can create the object from them. */
     static @Nullable Composite of(Class<?> type, ObjectMapper mapper) {
         List<Field> fields = ClassFields.of(type);
@@ -41,8 +41,8 @@ record ObjectParts(Class<?> type, List<StoredField> fields, Constructor<?> const
         return Stream.of(type.getDeclaredConstructors())
                 .filter(each -> takesFirst(each, fields) && each.trySetAccessible())
                 .min(type.isRecord() ? bySize.reversed() : bySize)
-                .map(constructor -> new ObjectParts(type, stored, constructor, mapper))
-                .map(parts -> new Composite(type.getName(), type, parts::split, parts::join))
+                .map(constructor -> new ObjectFields(type, stored, constructor, mapper))
+                .map(components -> new Composite(type.getName(), type, components::split, components::join))
                 .orElse(null);
     }
 
@@ -68,8 +68,8 @@ record ObjectParts(Class<?> type, List<StoredField> fields, Constructor<?> const
                 .toList();
     }
 
-    private Object join(List<?> parts) {
-        Map<Object, Object> stored = Containers.fill(new HashMap<>(), parts);
+    private Object join(List<?> components) {
+        Map<Object, Object> stored = Containers.fill(new HashMap<>(), components);
         try {
             Map<Field, @Nullable Object> values = new HashMap<>();
             for (StoredField each : fields) {
