@@ -86,7 +86,7 @@ class CallSitesTest {
 
     private static List<String> methods(ProcessorTopology topology) {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .map(node -> topology.nodeCallSite(node.name()).orElseThrow())
                 .map(site -> site.place().startsWith("CallSitesTest.java:") ? site.method() : site.toString())
                 .toList();

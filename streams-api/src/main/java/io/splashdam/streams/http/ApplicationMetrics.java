@@ -71,7 +71,7 @@ final class ApplicationMetrics {
     private List<String> operators() {
         ProcessorTopology topology = app.topology();
         return Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .map(TopologyNode::name)
                 .toList();
     }

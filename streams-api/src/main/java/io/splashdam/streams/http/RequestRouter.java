@@ -58,7 +58,7 @@ final class RequestRouter {
     /** Every instance has the global stores. */
     private boolean isGlobal(AskedStore store) {
         return app.topology().globals().stream()
-                .flatMap(part -> part.stores().stream())
+                .flatMap(subTopology -> subTopology.stores().stream())
                 .anyMatch(spec -> spec.name().equals(store.name()));
     }
 

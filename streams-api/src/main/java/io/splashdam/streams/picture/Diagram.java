@@ -78,7 +78,7 @@ final class Diagram {
     record Box(int number, Kind kind, String label, List<String> details, String fullName, int group) {}
 
     /** A sub-topology with the boxes of its operators, by their names. */
-    private record Part(App app, SubTopology graph, int group, Map<String, Integer> operators) {
+    private record Drawn(App app, SubTopology graph, int group, Map<String, Integer> operators) {
         /** The repartition topics of two applications may have the same name. */
         String key(String topic) {
             return app.topology().isRepartition(topic) ? app.name() + "\n" + topic : topic;
@@ -95,75 +95,75 @@ final class Diagram {
 
     static Diagram of(List<App> apps, List<Connector> connectors, Map<String, List<String>> topicDetails) {
         Diagram diagram = new Diagram(topicDetails);
-        List<Part> parts = new ArrayList<>();
+        List<Drawn> subTopologies = new ArrayList<>();
         for (int i = 0; i < apps.size(); i++) {
             App app = apps.get(i);
             List<SubTopology> graphs = new ArrayList<>(app.topology().subTopologies());
             graphs.addAll(app.topology().globals());
             for (SubTopology graph : graphs) {
-                Part part = new Part(app, graph, apps.size() > 1 ? i : graph.id(), new LinkedHashMap<>());
-                diagram.groups.put(part.group(), apps.size() > 1 ? app.name() : "sub-topology " + graph.id());
-                diagram.addOperators(part, apps.size() > 1);
-                parts.add(part);
+                Drawn drawn = new Drawn(app, graph, apps.size() > 1 ? i : graph.id(), new LinkedHashMap<>());
+                diagram.groups.put(drawn.group(), apps.size() > 1 ? app.name() : "sub-topology " + graph.id());
+                diagram.addOperators(drawn, apps.size() > 1);
+                subTopologies.add(drawn);
             }
         }
-        parts.forEach(diagram::addSinks);
-        parts.forEach(diagram::addSources);
+        subTopologies.forEach(diagram::addSinks);
+        subTopologies.forEach(diagram::addSources);
         connectors.stream().filter(each -> each.reads().isEmpty()).forEach(diagram::addConnector);
         connectors.stream().filter(each -> !each.reads().isEmpty()).forEach(diagram::addConnector);
-        apps.forEach(app -> diagram.addDeadLetters(app, parts));
+        apps.forEach(app -> diagram.addDeadLetters(app, subTopologies));
         diagram.groups.keySet().removeIf(group -> diagram.boxes.stream().noneMatch(box -> box.group() == group));
         return diagram;
     }
 
     /** @param isShown true if a sub-topology that only copies records gets a box, so that its application appears */
-    private void addOperators(Part part, boolean isShown) {
-        for (TopologyNode topologyNode : part.graph().nodes()) {
+    private void addOperators(Drawn drawn, boolean isShown) {
+        for (TopologyNode topologyNode : drawn.graph().nodes()) {
             String name = topologyNode.name();
             if (topologyNode instanceof ProcessorNode processor) {
                 List<String> stores =
                         processor.stores().stream().map(Diagram::shortName).toList();
-                Box box = add(Kind.OPERATOR, shortName(name), stores, name, part.group());
-                part.operators().put(name, box.number());
+                Box box = add(Kind.OPERATOR, shortName(name), stores, name, drawn.group());
+                drawn.operators().put(name, box.number());
                 for (String parent : processor.parents()) {
-                    Integer from = part.operators().get(parent);
+                    Integer from = drawn.operators().get(parent);
                     if (from != null) {
                         connect(from, box.number());
                     }
                 }
             }
         }
-        if (isShown && part.operators().isEmpty()) {
+        if (isShown && drawn.operators().isEmpty()) {
             int copy =
-                    add(Kind.OPERATOR, "copy", List.of(), "copy", part.group()).number();
-            part.graph().sources().forEach(source -> part.operators().put(source.name(), copy));
+                    add(Kind.OPERATOR, "copy", List.of(), "copy", drawn.group()).number();
+            drawn.graph().sources().forEach(source -> drawn.operators().put(source.name(), copy));
         }
     }
 
-    private void addSinks(Part part) {
-        for (SinkNode sink : part.graph().sinks()) {
-            int to = topics.computeIfAbsent(part.key(sink.topic()), this::topic);
+    private void addSinks(Drawn drawn) {
+        for (SinkNode sink : drawn.graph().sinks()) {
+            int to = topics.computeIfAbsent(drawn.key(sink.topic()), this::topic);
             for (String parent : sink.parents()) {
-                Integer operator = part.operators().get(parent);
+                Integer operator = drawn.operators().get(parent);
                 if (operator != null) {
                     connect(operator, to);
                 }
             }
-            for (SourceNode source : part.graph().sources()) {
-                if (sink.parents().contains(source.name()) && !part.operators().containsKey(source.name())) {
-                    source.topicsOrPattern().forEach(name -> read(part.key(name), List.of(to)));
+            for (SourceNode source : drawn.graph().sources()) {
+                if (sink.parents().contains(source.name()) && !drawn.operators().containsKey(source.name())) {
+                    source.topicsOrPattern().forEach(name -> read(drawn.key(name), List.of(to)));
                 }
             }
         }
     }
 
-    private void addSources(Part part) {
-        for (SourceNode source : part.graph().sources()) {
-            List<Integer> readers = Stream.concat(Stream.of(source), part.graph().childrenOf(source.name()).stream())
-                    .map(node -> part.operators().get(node.name()))
+    private void addSources(Drawn drawn) {
+        for (SourceNode source : drawn.graph().sources()) {
+            List<Integer> readers = Stream.concat(Stream.of(source), drawn.graph().childrenOf(source.name()).stream())
+                    .map(node -> drawn.operators().get(node.name()))
                     .filter(Objects::nonNull)
                     .toList();
-            source.topicsOrPattern().forEach(name -> read(part.key(name), readers));
+            source.topicsOrPattern().forEach(name -> read(drawn.key(name), readers));
         }
     }
 
@@ -175,13 +175,13 @@ final class Diagram {
     }
 
     /** Any operator may write dead letters. A line from each would hide the topology, so only the first has one. */
-    private void addDeadLetters(App app, List<Part> parts) {
+    private void addDeadLetters(App app, List<Drawn> subTopologies) {
         String topic = app.deadLetterTopic();
         if (topic != null) {
             int to = topics.computeIfAbsent(topic, this::topic);
-            parts.stream()
-                    .filter(part -> part.app().equals(app))
-                    .flatMap(part -> part.operators().values().stream())
+            subTopologies.stream()
+                    .filter(drawn -> drawn.app().equals(app))
+                    .flatMap(drawn -> drawn.operators().values().stream())
                     .filter(operator -> !isReachable(to, operator))
                     .findFirst()
                     .ifPresent(operator -> connect(operator, to));
@@ -208,8 +208,8 @@ final class Diagram {
         return box.number();
     }
 
-    private Box add(Kind kind, String label, List<String> detail, String fullName, int part) {
-        Box box = new Box(boxes.size(), kind, label, detail, fullName, part);
+    private Box add(Kind kind, String label, List<String> detail, String fullName, int group) {
+        Box box = new Box(boxes.size(), kind, label, detail, fullName, group);
         boxes.add(box);
         return box;
     }

@@ -156,8 +156,8 @@ final class Svg {
         text.append("</g>\n");
     }
 
-    private static String colour(int part) {
-        return COLOURS.get(part % COLOURS.size());
+    private static String colour(int group) {
+        return COLOURS.get(group % COLOURS.size());
     }
 
     private static String format(String form, Object... values) {

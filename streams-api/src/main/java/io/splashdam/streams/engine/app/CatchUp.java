@@ -12,7 +12,7 @@ import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.plan.order.InputWait;
 import io.splashdam.streams.engine.plan.order.OrderPlan;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.task.CallMarks;
 import io.splashdam.streams.engine.topology.OperatorKind;
@@ -142,7 +142,7 @@ public record CatchUp(Lifecycle app) {
 
     private static boolean mayTakeReplays(ProcessorTopology resolved) {
         return resolved.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .anyMatch(node -> node instanceof ProcessorNode processor
                         && processor.operator().kind() == OperatorKind.DELAY);
     }
@@ -150,14 +150,15 @@ public record CatchUp(Lifecycle app) {
     /** Returns a bound for the sub-topologies that a record passes, or {@code Long.MAX_VALUE} if there is a loop. */
     private static long depth(ProcessorTopology resolved) {
         List<SubTopology> left = new ArrayList<>(resolved.subTopologies());
-        boolean choosesTopics =
-                left.stream().flatMap(part -> part.sinks().stream()).anyMatch(sink -> sink.topicExtractor() != null);
+        boolean choosesTopics = left.stream()
+                .flatMap(subTopology -> subTopology.sinks().stream())
+                .anyMatch(sink -> sink.topicExtractor() != null);
         long depth = choosesTopics ? Integer.MAX_VALUE : 0;
         for (int before = -1; !left.isEmpty() && before != left.size(); depth++) {
             before = left.size();
             Set<String> written = new HashSet<>();
-            left.forEach(part -> part.sinks().forEach(sink -> written.add(sink.topic())));
-            left.removeIf(part -> part.sources().stream()
+            left.forEach(subTopology -> subTopology.sinks().forEach(sink -> written.add(sink.topic())));
+            left.removeIf(subTopology -> subTopology.sources().stream()
                     .flatMap(source -> source.topics().stream())
                     .noneMatch(written::contains));
         }
@@ -197,15 +198,15 @@ public record CatchUp(Lifecycle app) {
     private boolean awaitFoundWriters(long deadlineNs) throws InterruptedException {
         TaskPlan plan = app.started().planned();
         OrderPlan order = plan.order();
-        List<Part> writers = order.upstream().stream()
-                .filter(part -> order.isFound(part) && !part.inputsInLog().isEmpty())
+        List<Vertex> writers = order.upstream().stream()
+                .filter(vertex -> order.isFound(vertex) && !vertex.inputsInLog().isEmpty())
                 .sorted(Comparator.comparing(
-                        part -> order.graph().upstream(part).size()))
+                        vertex -> order.graph().upstream(vertex).size()))
                 .toList();
         LogClient log = app.context().logClient();
         StoppedWriters stopped = new StoppedWriters(plan, log);
         long startNs = System.nanoTime();
-        for (Part writer : writers) {
+        for (Vertex writer : writers) {
             String id = writer.application().id();
             EndOffsetCheck inputs = new EndOffsetCheck(id, writer.inputsInLog(), log);
             while (!inputs.isCommitted() || holdsLastRecords(writer, inputs)) {
@@ -225,7 +226,7 @@ public record CatchUp(Lifecycle app) {
     }
 
     /** Returns false once the writer has further input, because a busy writer may always hold some records. */
-    private boolean holdsLastRecords(Part writer, EndOffsetCheck inputs) {
+    private boolean holdsLastRecords(Vertex writer, EndOffsetCheck inputs) {
         String id = writer.application().id();
         boolean holdsRecords = app.started().planned().order().isBehindHolders(writer);
         LogClient log = app.context().logClient();
@@ -272,8 +273,8 @@ public record CatchUp(Lifecycle app) {
     private Set<String> topicsBetween(ProcessorTopology resolved) {
         Set<String> read = topicsOfTasks(resolved);
         Set<String> between = new HashSet<>();
-        for (SubTopology part : resolved.subTopologies()) {
-            for (SinkNode sink : part.sinks()) {
+        for (SubTopology subTopology : resolved.subTopologies()) {
+            for (SinkNode sink : subTopology.sinks()) {
                 if (sink.topicExtractor() != null) {
                     between.addAll(read);
                 } else if (read.contains(sink.topic())) {

@@ -72,19 +72,19 @@ public final class EndOfInput {
      *
      * @param leadsToWindows tests whether the records of a sink reach windows of another application
      */
-    public EndOfInput(Lifecycle app, List<SubTopology> parts, Predicate<SinkNode> leadsToWindows) {
+    public EndOfInput(Lifecycle app, List<SubTopology> subTopologies, Predicate<SinkNode> leadsToWindows) {
         this.app = app;
 
         Upstream upstream = new Upstream(app.started().topology());
         List<String> awaited = upstream.delaysBeforeWindows(leadsToWindows);
-        for (SubTopology part : upstream.writersFirst(parts)) {
-            for (int i = 0; i < part.nodes().size(); i++) {
-                if (part.nodes().get(i) instanceof ProcessorNode node
+        for (SubTopology subTopology : upstream.writersFirst(subTopologies)) {
+            for (int i = 0; i < subTopology.nodes().size(); i++) {
+                if (subTopology.nodes().get(i) instanceof ProcessorNode node
                         && !node.stores().isEmpty()) {
                     if (node.operator().kind() == OperatorKind.DELAY && !awaited.contains(node.name())) {
                         unawaited.add(node.name());
                     }
-                    for (Predicate<TaskId> tasks : inTurns(part.id(), node.name())) {
+                    for (Predicate<TaskId> tasks : inTurns(subTopology.id(), node.name())) {
                         steps.add(new Step(tasks, node.name(), i + 1, awaited.contains(node.name())));
                     }
                 }

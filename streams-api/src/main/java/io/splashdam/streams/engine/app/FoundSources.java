@@ -68,7 +68,7 @@ public final class FoundSources {
     /** By which sources ask for topics. */
     public static List<Pattern> patterns(ProcessorTopology topology) {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.sources().stream())
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .map(SourceNode::pattern)
                 .filter(Objects::nonNull)
                 .toList();

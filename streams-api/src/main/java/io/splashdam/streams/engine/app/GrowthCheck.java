@@ -64,9 +64,9 @@ final class GrowthCheck {
     /** Returns the present numbers of partitions of the topics whose records a plan merges, also through other tasks. */
     Map<String, Integer> read(OrderPlan order) {
         return order.merged().stream()
-                .flatMap(part -> part.subTopology().sources().stream()
+                .flatMap(vertex -> vertex.subTopology().sources().stream()
                         .flatMap(source -> source.topics().stream())
-                        .filter(topic -> !part.application().topology().isRepartition(topic)))
+                        .filter(topic -> !vertex.application().topology().isRepartition(topic)))
                 .distinct()
                 .collect(Collectors.toMap(topic -> topic, logClient::partitionCount));
     }
@@ -80,13 +80,13 @@ final class GrowthCheck {
         // New partitions also move keys between the old ones, away from their state. Kafka Streams does not look for
         // that.
         plan.topology().subTopologies().stream()
-                .filter(part -> !Profile.isKafkaStreams())
-                .flatMap(part -> part.sources().stream().filter(part::reachesStoreByKey))
+                .filter(subTopology -> !Profile.isKafkaStreams())
+                .flatMap(subTopology -> subTopology.sources().stream().filter(subTopology::reachesStoreByKey))
                 .flatMap(source -> source.topics().stream())
                 .forEach(topic -> partitions.computeIfAbsent(topic, plan.sourcePartitions()::get));
         List<Pattern> patterns = plan.topology().subTopologies().stream()
-                .filter(part -> order.isOrdered(part.id()))
-                .flatMap(part -> part.sources().stream())
+                .filter(subTopology -> order.isOrdered(subTopology.id()))
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .flatMap(source -> Stream.ofNullable(source.pattern()))
                 .toList();
         planned = new Planned(partitions, patterns, plan.sourcePartitions().keySet());

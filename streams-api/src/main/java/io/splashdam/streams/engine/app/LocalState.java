@@ -42,7 +42,7 @@ final class LocalState {
         boolean isShareable = context.exchange().hasTopics()
                 && logClient.hasGroups()
                 && Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
-                        .flatMap(part -> part.stores().stream())
+                        .flatMap(subTopology -> subTopology.stores().stream())
                         .allMatch(store -> store.type() == StoreType.BuiltIn.IN_MEMORY);
         directory = isShareable
                 ? StateDirectory.openFirstUnused(config.stateDirectory(logClient), config.applicationId())

@@ -245,7 +245,7 @@ final class Planning {
     private boolean hasPartitioner(String topic) {
         return context.others().stream()
                 .flatMap(other -> other.planning().declared.subTopologies().stream())
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .anyMatch(sink -> sink.topic().equals(topic) && sink.hasOwnPartitioner());
     }
 

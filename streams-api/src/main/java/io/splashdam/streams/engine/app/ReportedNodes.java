@@ -25,21 +25,21 @@ record ReportedNodes(ProcessorTopology topology, OrderPlan order, List<Node> nod
                 topology,
                 order,
                 Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
-                        .flatMap(part -> part.nodes().stream()
+                        .flatMap(subTopology -> subTopology.nodes().stream()
                                 .map(node -> node(
                                         topology,
                                         context.applicationId(),
-                                        part,
+                                        subTopology,
                                         node,
                                         conversions.of(node),
-                                        order.describeUpdates(part, node))))
+                                        order.describeUpdates(subTopology, node))))
                         .toList());
     }
 
     private static Node node(
             ProcessorTopology topology,
             String applicationId,
-            SubTopology part,
+            SubTopology subTopology,
             TopologyNode node,
             String conversion,
             String updates) {
@@ -47,7 +47,7 @@ record ReportedNodes(ProcessorTopology topology, OrderPlan order, List<Node> nod
         return new Node(
                 node.name(),
                 node instanceof SourceNode ? Kind.SOURCE : node instanceof SinkNode ? Kind.SINK : Kind.PROCESSOR,
-                part.id(),
+                subTopology.id(),
                 node.parents(),
                 topics(node).stream()
                         .map(topic -> topology.logTopic(applicationId, topic))

@@ -46,8 +46,8 @@ public final class StartChecks {
     /** Checks that the output topics exist and that the names of the changelogs are not too long. */
     static void checkOutputs(ProcessorTopology topology, AppSettings config, LogClient logClient, Set<String> planned) {
         checkDeadLetters(config, logClient, planned);
-        for (SubTopology part : topology.subTopologies()) {
-            for (SinkNode sink : part.sinks()) {
+        for (SubTopology subTopology : topology.subTopologies()) {
+            for (SinkNode sink : subTopology.sinks()) {
                 if (sink.topicExtractor() == null
                         && !topology.isRepartition(sink.topic())
                         && !planned.contains(sink.topic())
@@ -57,7 +57,7 @@ public final class StartChecks {
                                     + " writes, does not exist; create it before the application starts, or set create.missing.topics=true");
                 }
             }
-            for (StoreSpec store : part.stores()) {
+            for (StoreSpec store : subTopology.stores()) {
                 checkChangelog(config.applicationId(), store);
             }
         }
@@ -85,8 +85,8 @@ public final class StartChecks {
     static void createMissingTopics(ProcessorTopology topology, AppSettings config, LogClient logClient) {
         Set<String> compacted = topology.restoredTopics();
         Set<String> topics = new TreeSet<>(topology.sourceTopics());
-        for (SubTopology part : topology.subTopologies()) {
-            part.sinks().stream()
+        for (SubTopology subTopology : topology.subTopologies()) {
+            subTopology.sinks().stream()
                     .filter(sink -> sink.topicExtractor() == null)
                     .forEach(sink -> topics.add(sink.topic()));
         }

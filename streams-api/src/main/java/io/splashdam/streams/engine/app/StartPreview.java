@@ -131,15 +131,16 @@ public final class StartPreview {
             JoinPlacement.check(topology, context.settings().serdes(), topic -> counts.getOrDefault(topic, 0));
         }
         topology.globals().stream()
-                .filter(part -> !plannedTopics.containsAll(part.sources().get(0).topics()))
-                .forEach(part -> GlobalStores.partitions(topology, part, logClient));
+                .filter(subTopology ->
+                        !plannedTopics.containsAll(subTopology.sources().get(0).topics()))
+                .forEach(subTopology -> GlobalStores.partitions(topology, subTopology, logClient));
         if (plan().exchange().hasTopics()) {
             new RepartitionTopics(id, logClient, Map.of()).check(plan().tasks());
         }
         StartOffsets offsets = new StartOffsets(topology, plan().tasks(), context.engineConfig("0", 1), logClient);
         Set<TopicPartition> committed = logClient.latestCommittedOffsets(id).keySet();
         topology.subTopologies().stream()
-                .flatMap(part -> part.sources().stream())
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .flatMap(source -> source.topics().stream())
                 .filter(topic -> plan().exchange().hasTopics() || !topology.isRepartition(topic))
                 .map(topic -> topology.logTopic(id, topic))

@@ -68,13 +68,16 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
     /** Returns the sub-topologies of this share as a later plan has them, with those that it has inserted before them. */
     List<SubTopology> groupIn(TaskPlan later, TaskPlan first) {
         Map<Integer, SubTopology> byId = new HashMap<>();
-        later.groups().forEach(parts -> parts.forEach(part -> byId.put(part.id(), part)));
-        List<SubTopology> own =
-                group.stream().map(part -> byId.getOrDefault(part.id(), part)).toList();
+        later.groups()
+                .forEach(
+                        subTopologies -> subTopologies.forEach(subTopology -> byId.put(subTopology.id(), subTopology)));
+        List<SubTopology> own = group.stream()
+                .map(subTopology -> byId.getOrDefault(subTopology.id(), subTopology))
+                .toList();
         Stream<SubTopology> newSenders = byId.values().stream()
-                .filter(part -> !first.partitions().containsKey(part.id()))
+                .filter(subTopology -> !first.partitions().containsKey(subTopology.id()))
                 .filter(sender -> own.stream()
-                        .flatMap(part -> part.sources().stream())
+                        .flatMap(subTopology -> subTopology.sources().stream())
                         .anyMatch(source ->
                                 source.topics().contains(sender.sinks().get(0).topic())));
         return Stream.concat(newSenders, own.stream()).toList();
@@ -82,8 +85,8 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
 
     Set<TaskId> tasksAmong(Set<TaskId> all) {
         return all.stream()
-                .filter(task ->
-                        has(task.partition()) && group.stream().anyMatch(part -> part.id() == task.subtopology()))
+                .filter(task -> has(task.partition())
+                        && group.stream().anyMatch(subTopology -> subTopology.id() == task.subtopology()))
                 .collect(Collectors.toSet());
     }
 

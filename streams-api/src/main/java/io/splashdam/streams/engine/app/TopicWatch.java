@@ -226,7 +226,7 @@ final class TopicWatch implements AutoCloseable {
         planning.followOtherInstances();
         Map<String, Integer> upstream = growth.read(plan.tasks().order());
         globalPartitions = plan.topology().globals().stream()
-                .map(part -> part.sources().get(0).topics().get(0))
+                .map(subTopology -> subTopology.sources().get(0).topics().get(0))
                 .collect(Collectors.toMap(topic -> topic, logClient::partitionCount));
         Planning.Input input = planning.input(separate, Map.of());
         Map<String, Integer> partitions = input.draft().sourcePartitions();
@@ -320,15 +320,15 @@ final class TopicWatch implements AutoCloseable {
 
     /** Refuses a plan in which keys reach other tasks than those with their state. */
     private static void expectSameOwners(ProcessorTopology topology, TaskPlan earlier, TaskPlan next) {
-        for (SubTopology part : topology.subTopologies()) {
-            int before = earlier.partitions().getOrDefault(part.id(), 0);
-            int now = next.partitions().getOrDefault(part.id(), 0);
+        for (SubTopology subTopology : topology.subTopologies()) {
+            int before = earlier.partitions().getOrDefault(subTopology.id(), 0);
+            int now = next.partitions().getOrDefault(subTopology.id(), 0);
             if (before == now || before == 0 || now == 0) {
                 continue;
             }
-            for (StoreSpec store : part.stores()) {
+            for (StoreSpec store : subTopology.stores()) {
                 TaskCountChange change = new TaskCountChange(before, now, store.hasOwnChangelog());
-                if (part.storesByKey().contains(store.name()) && change.isRefused()) {
+                if (subTopology.storesByKey().contains(store.name()) && change.isRefused()) {
                     throw change.failure(store.name());
                 }
             }

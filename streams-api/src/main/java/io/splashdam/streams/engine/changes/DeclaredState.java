@@ -81,10 +81,10 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         ProcessorTopology topology = plan.topology();
         List<Store> stores = new ArrayList<>();
         for (String name : topology.storeNames()) {
-            for (SubTopology part : topology.subTopologies()) {
-                part.stores().stream()
+            for (SubTopology subTopology : topology.subTopologies()) {
+                subTopology.stores().stream()
                         .filter(spec -> spec.name().equals(name) && !isExpiryIndex(spec))
-                        .forEach(spec -> stores.add(store(plan, part, spec, stores.size(), settings)));
+                        .forEach(spec -> stores.add(store(plan, subTopology, spec, stores.size(), settings)));
             }
         }
         return new DeclaredState(
@@ -97,14 +97,15 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
     /** Returns the labels of the joins of a stream with a table, also by processors, if either comes through such a topic. */
     static List<String> unorderedTableJoins(ProcessorTopology topology, Predicate<String> isUnordered) {
         List<String> joins = new ArrayList<>();
-        for (SubTopology part : topology.subTopologies()) {
-            for (TopologyNode node : part.nodes()) {
+        for (SubTopology subTopology : topology.subTopologies()) {
+            for (TopologyNode node : subTopology.nodes()) {
                 if (node instanceof ProcessorNode join && join.mayJoinWithTable()) {
                     List<ProcessorNode> sides = join.stores().stream()
-                            .flatMap(store -> users(part, store))
+                            .flatMap(store -> users(subTopology, store))
                             .toList();
                     List<SourceNode> sources = sourcesBefore(topology, sides);
-                    boolean isJoin = join.operator().joinsWithTable() || hasSeveralInputs(topology, part, sources);
+                    boolean isJoin =
+                            join.operator().joinsWithTable() || hasSeveralInputs(topology, subTopology, sources);
                     if (isJoin && topics(sources).anyMatch(isUnordered)) {
                         joins.add(topology.nodeLabel(join.name()));
                     }
@@ -115,8 +116,9 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
     }
 
     /** Streams can meet behind their repartitionings, or before a common one. */
-    private static boolean hasSeveralInputs(ProcessorTopology topology, SubTopology part, List<SourceNode> sources) {
-        return sources.stream().filter(part.sources()::contains).count() > 1
+    private static boolean hasSeveralInputs(
+            ProcessorTopology topology, SubTopology subTopology, List<SourceNode> sources) {
+        return sources.stream().filter(subTopology.sources()::contains).count() > 1
                 || sources.stream()
                                 .filter(source -> source.topics().stream().noneMatch(topology::isRepartition))
                                 .count()
@@ -127,19 +129,19 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
         return store.type() instanceof StoreType.Companion of && store.name().equals(of.store() + EXPIRY);
     }
 
-    private static Stream<ProcessorNode> users(SubTopology part, String store) {
-        return part.nodes().stream()
+    private static Stream<ProcessorNode> users(SubTopology subTopology, String store) {
+        return subTopology.nodes().stream()
                 .flatMap(node -> node instanceof ProcessorNode processor ? Stream.of(processor) : Stream.empty())
                 .filter(node -> node.stores().contains(store));
     }
 
     private static Store store(
-            ExecutionPlan plan, SubTopology part, StoreSpec spec, int position, AppSettings settings) {
+            ExecutionPlan plan, SubTopology subTopology, StoreSpec spec, int position, AppSettings settings) {
         ProcessorTopology topology = plan.topology();
         ExchangeMode exchange = plan.exchange();
         CallSite call = topology.storeCallSite(spec.name()).orElse(null);
         // A join only reads the stores that other calls have added.
-        List<ProcessorNode> writers = users(part, spec.name())
+        List<ProcessorNode> writers = users(subTopology, spec.name())
                 .filter(node -> node.mayWrite(List.of(spec.name()))
                         || topology.nodeCallSite(node.name()).equals(Optional.ofNullable(call)))
                 .toList();
@@ -148,35 +150,36 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 topics(sources).filter(topic -> !topology.isRepartition(topic)).collect(Collectors.toSet());
         Set<String> committedWith = exchange == ExchangeMode.LOCAL
                 ? inputs
-                : topics(part.sources())
+                : topics(subTopology.sources())
                         .map(topic -> exchange.topic(topology, settings.applicationId(), topic))
                         .collect(Collectors.toSet());
         Map<String, String> fields = fields(spec, topology.storeSerdes(spec.name()), settings.serdes());
-        fields.put(StoreDefinition.SUB_TOPOLOGY, spec.isLogged() ? "" : String.valueOf(part.id()));
+        fields.put(StoreDefinition.SUB_TOPOLOGY, spec.isLogged() ? "" : String.valueOf(subTopology.id()));
         List<String> unordered = topology.storeSerdes(spec.name()).windows().isEmpty()
                 ? List.of()
                 : topics(sources).filter(plan::isUnordered).toList();
         if (!unordered.isEmpty()) {
             fields.put(StoreDefinition.EXCHANGE, exchange.toString());
         }
-        List<ProcessorNode> readers =
-                users(part, spec.name()).filter(node -> !writers.contains(node)).toList();
+        List<ProcessorNode> readers = users(subTopology, spec.name())
+                .filter(node -> !writers.contains(node))
+                .toList();
         StoreMeaning meaning = new StoreMeaning(
                 topology,
-                part,
+                subTopology,
                 spec,
                 writers,
                 readers,
                 hashedKeys(topology.storeSerdes(spec.name()), settings.serdes()));
         fields.putAll(meaning.fields());
         if ((spec.isLogged() || spec.type() != StoreType.BuiltIn.IN_MEMORY)
-                && part.storesByKey().contains(spec.name())) {
-            int tasks = plan.tasks().partitions().getOrDefault(part.id(), 0);
+                && subTopology.storesByKey().contains(spec.name())) {
+            int tasks = plan.tasks().partitions().getOrDefault(subTopology.id(), 0);
             fields.put(StoreDefinition.TASKS, tasks == 0 ? "" : String.valueOf(tasks));
         }
         Serde<?> keys =
                 settings.serdes().keyOrDefault(topology.storeSerdes(spec.name()).key());
-        if (keys != null && part.storesByKey().contains(spec.name())) {
+        if (keys != null && subTopology.storesByKey().contains(spec.name())) {
             Codec<?> codec = Codecs.withoutWindow(Codecs.forStore(keys, "")).format();
             codec.fields().forEach((tag, text) -> fields.put(StoreDefinition.keyFields(tag), text));
         }
@@ -199,12 +202,16 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 inputs,
                 committedWith,
                 unordered,
-                part.id(),
+                subTopology.id(),
                 meaning.topicsOfTask().toList(),
-                schemas(topology.storeSerdes(spec.name()), part.storesByKey().contains(spec.name()), settings.serdes()),
+                schemas(
+                        topology.storeSerdes(spec.name()),
+                        subTopology.storesByKey().contains(spec.name()),
+                        settings.serdes()),
                 StoreClasses.of(values(topology.storeSerdes(spec.name()), settings.serdes())),
-                part.storesByKey().contains(spec.name())
-                        && part.sources().stream().anyMatch(source -> !(source.route() instanceof KeyRoute.Direct))
+                subTopology.storesByKey().contains(spec.name())
+                        && subTopology.sources().stream()
+                                .anyMatch(source -> !(source.route() instanceof KeyRoute.Direct))
                         && !fields.getOrDefault(StoreDefinition.LOOKUPS, "").contains(Placement.PARTITIONER)
                         && !fields.getOrDefault(StoreDefinition.PLACEMENT, "").contains(Placement.PARTITIONER)
                         && writers.stream().noneMatch(node -> node.operator().isCustom()));

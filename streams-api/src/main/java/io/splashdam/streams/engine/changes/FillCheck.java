@@ -92,7 +92,8 @@ record FillCheck(
                         .with(NUMBER, String.valueOf(number(entry(key), NUMBER) + 1))
                         .with(
                                 StoreDefinition.TASKS,
-                                String.valueOf(taskCount.applyAsInt(step.part().id())));
+                                String.valueOf(
+                                        taskCount.applyAsInt(step.subTopology().id())));
                 entry = step.kind() == Kind.INPUT ? entry.with(ENDS, committedOffsets(step.input())) : entry;
                 added.put(key, entry);
                 open.add(fill(step, key, entry));
@@ -209,7 +210,9 @@ record FillCheck(
                                     && partitions(sink.topic()).allMatch(each -> logClient.endOffset(each) == 0)
                             : node instanceof ProcessorNode processor
                                     && !processor.mayWrite(processor.stores())
-                                    && !step.part().childrenOf(node.name()).isEmpty());
+                                    && !step.subTopology()
+                                            .childrenOf(node.name())
+                                            .isEmpty());
         }
 
         private Stream<String> keptBehind(FillStep step) {
@@ -299,7 +302,7 @@ record FillCheck(
     private Stream<TopologyNode> behind(FillStep step) {
         Upstream upstream = new Upstream(topology);
         return topology.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .filter(node -> upstream.of(List.of(node))
                         .anyMatch(each -> each.name().equals(step.last().name())));
     }

@@ -120,7 +120,7 @@ final class KeyHashes {
         Predicate<ProcessorNode> isReceiver = node -> parent(node) instanceof SourceNode source
                 && source.valueSerde() instanceof SubscriptionMessage.MessageSerde;
         return topology.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .flatMap(node ->
                         node instanceof ProcessorNode user && user.stores().contains(store)
                                 ? Stream.of(user)
@@ -213,6 +213,6 @@ final class KeyHashes {
     }
 
     private Stream<SinkNode> sinks() {
-        return topology.subTopologies().stream().flatMap(part -> part.sinks().stream());
+        return topology.subTopologies().stream().flatMap(subTopology -> subTopology.sinks().stream());
     }
 }

@@ -117,7 +117,7 @@ public record Neighbors(
     }
 
     private static Stream<TopologyNode> nodes(ProcessorTopology topology) {
-        return topology.subTopologies().stream().flatMap(part -> part.nodes().stream());
+        return topology.subTopologies().stream().flatMap(subTopology -> subTopology.nodes().stream());
     }
 
     private static Stream<Release> releases(ProcessorTopology topology) {

@@ -73,7 +73,7 @@ record Placement(String storeKeys, Supplier<Keys> ofEntries, Function<String, Ke
     private static Stream<String> ways(
             ProcessorTopology topology, SourceNode source, String topic, Function<@Nullable Serde<?>, String> keys) {
         List<SinkNode> sinks = topology.subTopologies().stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .filter(sink -> sink.topic().equals(topic))
                 .toList();
         if (sinks.stream().anyMatch(sink -> sink.partitioner() instanceof RowPartitioner)) {

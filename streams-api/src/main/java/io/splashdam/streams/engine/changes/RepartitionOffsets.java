@@ -36,8 +36,8 @@ final class RepartitionOffsets {
                         .forEach((name, timeMs) -> carried.merge(name, timeMs, Math::max)));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         Map<TopicPartition, String> metadata = new HashMap<>();
-        for (SubTopology part : topology.subTopologies()) {
-            part.sources().stream()
+        for (SubTopology subTopology : topology.subTopologies()) {
+            subTopology.sources().stream()
                     .flatMap(source -> source.topics().stream())
                     .filter(topology::isRepartition)
                     .forEach(topic -> {
@@ -49,7 +49,7 @@ final class RepartitionOffsets {
                             offsets.put(partition, drainedUpTo.getOrDefault(partition, 0L));
                             metadata.put(
                                     partition,
-                                    DownstreamTimes.moveInto(own, carried, part, topic, number)
+                                    DownstreamTimes.moveInto(own, carried, subTopology, topic, number)
                                             .encode());
                         }
                     });

@@ -118,12 +118,13 @@ public final class Rescaling {
                         .forEach((name, timeMs) -> carriedTimes.merge(name, timeMs, Math::max)));
         var ofTopics =
                 new RepartitionTopics(earlier.applicationId(), logClient, settings.topicSettings()).settings(topology);
-        for (SubTopology part : topology.subTopologies()) {
-            part.stores().forEach(store -> addStore(part, store));
-            part.sources()
+        for (SubTopology subTopology : topology.subTopologies()) {
+            subTopology.stores().forEach(store -> addStore(subTopology, store));
+            subTopology
+                    .sources()
                     .forEach(source -> source.topics().stream()
                             .filter(topology::isRepartition)
-                            .forEach(topic -> addRepartition(part, source, topic, ofTopics.apply(topic))));
+                            .forEach(topic -> addRepartition(subTopology, source, topic, ofTopics.apply(topic))));
         }
         if (!moves.isEmpty()) {
             definitions.putAll(EarlierRuns.changes(earlier.layout(), layout));
@@ -160,15 +161,15 @@ public final class Rescaling {
                         + work + ". Run it until that is done, if necessary without new input, and rescale it then");
     }
 
-    private void addStore(SubTopology part, StoreSpec store) {
+    private void addStore(SubTopology subTopology, StoreSpec store) {
         String topic = EngineConfig.changelogTopic(earlier.applicationId(), store.storedName());
-        int count = tasks.tasks(part);
+        int count = tasks.tasks(subTopology);
         if (!store.hasOwnChangelog() || !earlier.topics().contains(topic) || CallStore.hasName(store.name())) {
             return;
         }
         if (!(store.type() instanceof StoreType.Companion)
-                && !part.storesByKey().contains(store.name())) {
-            addDelay(part, store, topic);
+                && !subTopology.storesByKey().contains(store.name())) {
+            addDelay(subTopology, store, topic);
             return;
         }
         int before = tasks.earlierTasks(store);
@@ -214,16 +215,16 @@ public final class Rescaling {
     }
 
     /** Waiting records and replayed dead letters stay in their task. That is wrong if they go on to a store. */
-    private void addDelay(SubTopology part, StoreSpec store, String topic) {
-        int before = tasks.earlierTasks(part);
-        if (before == tasks.tasks(part)) {
+    private void addDelay(SubTopology subTopology, StoreSpec store, String topic) {
+        int before = tasks.earlierTasks(subTopology);
+        if (before == tasks.tasks(subTopology)) {
             return;
         }
-        var users = part.nodes().stream()
-                .filter(node ->
-                        node instanceof ProcessorNode user && !Collections.disjoint(user.stores(), part.storesByKey()));
+        var users = subTopology.nodes().stream()
+                .filter(node -> node instanceof ProcessorNode user
+                        && !Collections.disjoint(user.stores(), subTopology.storesByKey()));
         if (new Upstream(topology).inTask(users.toList()).noneMatch(hashes.writer(store.name())::equals)) {
-            grown.put(topic, tasks.tasks(part));
+            grown.put(topic, tasks.tasks(subTopology));
             return;
         }
         for (int partition = 0; partition < before; partition++) {
@@ -233,15 +234,15 @@ public final class Rescaling {
                 }
             }
         }
-        moves.add(new Move(topic, store.name(), before, tasks.tasks(part), Map.of(), target -> target));
+        moves.add(new Move(topic, store.name(), before, tasks.tasks(subTopology), Map.of(), target -> target));
     }
 
-    private void addRepartition(SubTopology part, SourceNode source, String name, Map<String, String> settings) {
+    private void addRepartition(SubTopology subTopology, SourceNode source, String name, Map<String, String> settings) {
         String topic = ExchangeMode.physical(earlier.applicationId(), name);
         int count = plan.tasks().repartitionPartitionCounts().getOrDefault(name, 0);
-        int before = tasks.earlierTasks(part);
+        int before = tasks.earlierTasks(subTopology);
         UnaryOperator<RowReceiver> values = subscriptions(source.valueSerde(), () -> source);
-        if (before == tasks.tasks(part)
+        if (before == tasks.tasks(subTopology)
                 && values == null
                 && !(wasLocal && plan.exchange().hasTopics())) {
             return;
@@ -255,7 +256,8 @@ public final class Rescaling {
         for (int task = 0; task < count; task++) {
             offsets.put(
                     new TopicPartition(topic, task),
-                    new Commit(0, times(part, source, name, task % before).encode()));
+                    new Commit(
+                            0, times(subTopology, source, name, task % before).encode()));
         }
         moves.add(new Move(topic, "", before, count, settings, target -> {
             RowReceiver next = values == null ? target : values.apply(target);
@@ -272,7 +274,7 @@ public final class Rescaling {
     }
 
     /** Returns the times of an earlier task. They are in the offset of its repartition topic, or in those of inputs. */
-    private CommitMetadata times(SubTopology part, SourceNode source, String name, int parent) {
+    private CommitMetadata times(SubTopology subTopology, SourceNode source, String name, int parent) {
         CommitMetadata own = metadata(new TopicPartition(ExchangeMode.physical(earlier.applicationId(), name), parent));
         Map<String, Long> entries = new TreeMap<>(own.ofTask().emittedMs());
         long timeMs = own.partitionTimeMs();
@@ -287,7 +289,7 @@ public final class Rescaling {
         }
         entries.keySet().removeIf(entry -> entry.startsWith(DownstreamTimes.PREFIX));
         CommitMetadata times =
-                DownstreamTimes.moveInto(new CommitMetadata(timeMs, entries), carriedTimes, part, name, parent);
+                DownstreamTimes.moveInto(new CommitMetadata(timeMs, entries), carriedTimes, subTopology, name, parent);
         if (wasLocal) {
             return times;
         }
@@ -305,7 +307,7 @@ public final class Rescaling {
         }
         SinkNode sink = hashes.subscribing(reader.get());
         SubTopology left = topology.subTopologies().stream()
-                .filter(part -> part.sinks().contains(sink))
+                .filter(subTopology -> subTopology.sinks().contains(sink))
                 .findFirst()
                 .orElseThrow();
         if (tasks.earlierTasks(left) == tasks.tasks(left)) {

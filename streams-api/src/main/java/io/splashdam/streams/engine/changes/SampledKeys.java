@@ -68,9 +68,10 @@ public final class SampledKeys implements KeyFacts {
     public synchronized void adopt(ExecutionPlan plan) {
         plan.topology()
                 .subTopologies()
-                .forEach(part -> part.stores()
+                .forEach(subTopology -> subTopology
+                        .stores()
                         .forEach(store -> tasks.put(
-                                store.storedName(), plan.tasks().partitions().getOrDefault(part.id(), 0))));
+                                store.storedName(), plan.tasks().partitions().getOrDefault(subTopology.id(), 0))));
     }
 
     /** Notes that a source has read a key of another task. */

@@ -88,7 +88,7 @@ public final class SeparateApplications {
     private static boolean writes(ProcessorTopology topology, String topic) {
         return !topology.isRepartition(topic)
                 && topology.subTopologies().stream()
-                        .flatMap(part -> part.sinks().stream())
+                        .flatMap(subTopology -> subTopology.sinks().stream())
                         .anyMatch(sink -> sink.topic().equals(topic));
     }
 

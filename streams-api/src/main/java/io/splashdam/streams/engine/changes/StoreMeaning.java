@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StoreMeaning(
         ProcessorTopology topology,
-        SubTopology part,
+        SubTopology subTopology,
         StoreSpec spec,
         List<ProcessorNode> writers,
         List<ProcessorNode> readers,
@@ -38,7 +38,7 @@ record StoreMeaning(
     Map<String, String> fields() {
         Map<String, String> fields = new HashMap<>();
         StoreSerdes serdes = topology.storeSerdes(spec.name());
-        if (!part.storesByKey().contains(spec.name())) {
+        if (!subTopology.storesByKey().contains(spec.name())) {
             String placement = placement(writers);
             fields.put(StoreDefinition.PLACEMENT, reachesStoreByKey() ? placement : Placement.PASSING + placement);
         } else if (serdes.isBuffer(spec.shape())) {
@@ -78,8 +78,8 @@ record StoreMeaning(
     }
 
     private boolean reachesStoreByKey() {
-        List<String> byKey = part.storesByKey();
-        List<ProcessorNode> users = processors(part.nodes().stream())
+        List<String> byKey = subTopology.storesByKey();
+        List<ProcessorNode> users = processors(subTopology.nodes().stream())
                 .filter(node -> node.stores().stream().anyMatch(byKey::contains))
                 .toList();
         return new Upstream(topology).inTask(users).anyMatch(writers::contains);
@@ -97,7 +97,7 @@ record StoreMeaning(
             return StoreDefinition.ON_CLOSE;
         }
         boolean isSuppressed = spec.shape().kind() == StoreShape.Kind.SESSION
-                && processors(part.nodes().stream())
+                && processors(subTopology.nodes().stream())
                         .filter(OperatorKind.SUPPRESS_UNTIL_CLOSE::is)
                         .anyMatch(node -> tablesBefore(List.of(node)).anyMatch(writers::contains));
         return isSuppressed ? StoreDefinition.UNTIL_CLOSE : "onWindowUpdate";

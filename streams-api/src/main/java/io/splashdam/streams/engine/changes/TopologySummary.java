@@ -50,32 +50,36 @@ public record TopologySummary(String id, StoreDefinition recorded) {
         List<String> marked = new ArrayList<>();
         List<String> claimed = new ArrayList<>();
         tasks.partitions().forEach((number, count) -> {
-            SubTopology part = order.part(number).subTopology();
+            SubTopology subTopology = order.vertex(number).subTopology();
             Stream<SourceNode> extracting =
-                    part.sources().stream().filter(source -> source.timestampExtractor() != null);
-            Stream<String> outputs = part.sinks().stream()
+                    subTopology.sources().stream().filter(source -> source.timestampExtractor() != null);
+            Stream<String> outputs = subTopology.sinks().stream()
                     .map(SinkNode::topic)
                     .filter(topic -> order.namesWriters(topic)
                             || tasks.repartitionPartitionCounts().containsKey(topic));
-            fields.put(number + ".inputs", text(part.sources().stream().flatMap(source -> source.topics().stream())));
+            fields.put(
+                    number + ".inputs",
+                    text(subTopology.sources().stream().flatMap(source -> source.topics().stream())));
             fields.put(number + ".extracted", text(extracting.flatMap(source -> source.topics().stream())));
             fields.put(number + ".outputs", text(outputs));
             fields.put(number + ".tasks", count.toString());
-            fields.put("local", String.valueOf(order.part(number).application().isLocal()));
-            fields.put("routes", String.valueOf(order.part(number).application().lineage()));
+            fields.put(
+                    "local", String.valueOf(order.vertex(number).application().isLocal()));
+            fields.put(
+                    "routes", String.valueOf(order.vertex(number).application().lineage()));
             fields.put(
                     number + ".timed",
-                    String.valueOf(order.isTimed(number) && order.isBehindHolders(order.part(number))));
-            for (SinkNode sink : part.sinks()) {
+                    String.valueOf(order.isTimed(number) && order.isBehindHolders(order.vertex(number))));
+            for (SinkNode sink : subTopology.sinks()) {
                 if (order.namesWriters(sink.topic()) && !order.hasPositions(sink.topic())) {
                     marked.add(sink.topic());
                 }
-                if (order.claims(order.part(number), sink.topic())) {
+                if (order.claims(order.vertex(number), sink.topic())) {
                     claimed.add(sink.topic());
                 }
             }
-            ProcessorTopology topology = order.part(number).application().topology();
-            if (part.nodes().stream()
+            ProcessorTopology topology = order.vertex(number).application().topology();
+            if (subTopology.nodes().stream()
                     .anyMatch(node -> node instanceof ProcessorNode own && OrderPlan.closesByTime(topology, own))) {
                 fields.put("windows", "true");
             }
@@ -157,7 +161,7 @@ public record TopologySummary(String id, StoreDefinition recorded) {
 
     /** Returns the application with a topology in which each source of a sub-topology leads to each sink. */
     public OrderedApplication application() {
-        List<SubTopology> parts = new ArrayList<>();
+        List<SubTopology> subTopologies = new ArrayList<>();
         Map<Integer, Integer> taskCounts = new HashMap<>();
         for (String part : list("sub-topologies")) {
             // A reader plans for watermarks in the same way as for delays and retries.
@@ -172,12 +176,12 @@ public record TopologySummary(String id, StoreDefinition recorded) {
                 nodes.add(new SourceNode(topic, List.of(topic), null, null, null, null, extractor, watermarks));
             }
             list(part + ".outputs").forEach(topic -> nodes.add(new SinkNode("to " + topic, inputs, topic, null, null)));
-            parts.add(new SubTopology(Integer.parseInt(part), nodes, List.of()));
+            subTopologies.add(new SubTopology(Integer.parseInt(part), nodes, List.of()));
             taskCounts.put(Integer.valueOf(part), Integer.valueOf(recorded.get(part + ".tasks")));
         }
         return new OrderedApplication(
                 id,
-                ProcessorTopology.summary(parts, list("repartitions")),
+                ProcessorTopology.summary(subTopologies, list("repartitions")),
                 Boolean.parseBoolean(recorded.get("local")),
                 0,
                 recorded.get("routes").isEmpty() ? Lineage.NONE : Long.parseLong(recorded.get("routes")),

@@ -102,7 +102,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         for (RestoredTask ready = stateUpdater.ready(); ready != null; ready = stateUpdater.ready()) {
             locked.add(ready.id());
             opener.followed().remove(ready.id());
-            engine.add(layout.part(ready.id()), ready);
+            engine.add(layout.subTopology(ready.id()), ready);
             ready.offsets().forEach(member::assign);
             restoring.remove(ready.id());
             log.info("{}: task {} is running, from offsets {}", name, ready.id(), ready.offsets());

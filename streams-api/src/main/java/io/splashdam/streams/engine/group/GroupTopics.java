@@ -43,14 +43,14 @@ public final class GroupTopics {
                 .toList();
     }
 
-    private SubTopologyTopics of(SubTopology part) {
-        Set<String> read = part.sources().stream()
+    private SubTopologyTopics of(SubTopology subTopology) {
+        Set<String> read = subTopology.sources().stream()
                 .flatMap(source -> source.topics().stream())
                 .collect(Collectors.toSet());
         return new SubTopologyTopics(
-                part.id(),
+                subTopology.id(),
                 read.stream().filter(topic -> !topology.isRepartition(topic)).collect(Collectors.toSet()),
-                part.sinks().stream()
+                subTopology.sinks().stream()
                         .map(SinkNode::topic)
                         .filter(topology::isRepartition)
                         .map(this::inLog)
@@ -59,7 +59,7 @@ public final class GroupTopics {
                         .filter(each -> read.contains(each.topic()))
                         .map(this::repartition)
                         .toList(),
-                part.stores().stream()
+                subTopology.stores().stream()
                         .filter(StoreSpec::isLogged)
                         .map(this::changelog)
                         .toList(),

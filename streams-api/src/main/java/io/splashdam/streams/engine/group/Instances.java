@@ -38,37 +38,37 @@ public record Instances(ProcessorTopology topology, GroupLayout layout, List<Hos
     private StreamsMetadata of(HostTasks host) {
         return new InstanceDescription(
                 info(host.server()),
-                stores(part -> part.isGlobal() || has(host.active(), part.of())),
+                stores(owner -> owner.isGlobal() || has(host.active(), owner.of())),
                 inputs(host.active()),
                 inputs(host.standby()),
-                stores(part -> !part.isGlobal() && has(host.standby(), part.of())));
+                stores(owner -> !owner.isGlobal() && has(host.standby(), owner.of())));
     }
 
     static HostInfo info(String server) {
         return Objects.requireNonNullElse(HostInfo.buildFromEndpoint(server), HostInfo.unavailable());
     }
 
-    private record Part(SubTopology of, boolean isGlobal) {}
+    private record StoreOwner(SubTopology of, boolean isGlobal) {}
 
-    private Set<String> stores(Predicate<Part> wanted) {
+    private Set<String> stores(Predicate<StoreOwner> wanted) {
         Set<String> names = new HashSet<>();
         topology.globals().stream()
-                .map(part -> new Part(part, true))
+                .map(subTopology -> new StoreOwner(subTopology, true))
                 .filter(wanted)
-                .forEach(part -> add(part, names));
+                .forEach(owner -> add(owner, names));
         topology.subTopologies().stream()
-                .map(part -> new Part(part, false))
+                .map(subTopology -> new StoreOwner(subTopology, false))
                 .filter(wanted)
-                .forEach(part -> add(part, names));
+                .forEach(owner -> add(owner, names));
         return names;
     }
 
-    private static void add(Part part, Set<String> names) {
-        part.of().stores().stream().map(StoreSpec::name).forEach(names::add);
+    private static void add(StoreOwner owner, Set<String> names) {
+        owner.of().stores().stream().map(StoreSpec::name).forEach(names::add);
     }
 
-    private static boolean has(Set<TaskId> tasks, SubTopology part) {
-        return tasks.stream().anyMatch(task -> task.subtopology() == part.id());
+    private static boolean has(Set<TaskId> tasks, SubTopology subTopology) {
+        return tasks.stream().anyMatch(task -> task.subtopology() == subTopology.id());
     }
 
     private Set<TopicPartition> inputs(Set<TaskId> tasks) {
@@ -86,25 +86,29 @@ public record Instances(ProcessorTopology topology, GroupLayout layout, List<Hos
      * @param ownServer the address of this instance, which has every key of a global store
      */
     public @Nullable KeyQueryMetadata ofKey(String store, IntUnaryOperator partition, String ownServer) {
-        SubTopology part = partOf(store);
-        if (part == null) {
-            return stores(Part::isGlobal).contains(store) ? new KeyQueryMetadata(info(ownServer), Set.of(), -1) : null;
+        SubTopology subTopology = subTopologyOf(store);
+        if (subTopology == null) {
+            return stores(StoreOwner::isGlobal).contains(store)
+                    ? new KeyQueryMetadata(info(ownServer), Set.of(), -1)
+                    : null;
         }
-        int count = partitions(part);
-        return count == 0 ? KeyQueryMetadata.NOT_AVAILABLE : of(new TaskId(part.id(), partition.applyAsInt(count)));
+        int count = partitions(subTopology);
+        return count == 0
+                ? KeyQueryMetadata.NOT_AVAILABLE
+                : of(new TaskId(subTopology.id(), partition.applyAsInt(count)));
     }
 
-    private @Nullable SubTopology partOf(String store) {
+    private @Nullable SubTopology subTopologyOf(String store) {
         return topology.subTopologies().stream()
-                .filter(part ->
-                        part.stores().stream().anyMatch(each -> each.name().equals(store)))
+                .filter(subTopology -> subTopology.stores().stream()
+                        .anyMatch(each -> each.name().equals(store)))
                 .findFirst()
                 .orElse(null);
     }
 
-    private int partitions(SubTopology part) {
+    private int partitions(SubTopology subTopology) {
         return (int) layout.tasks().stream()
-                .filter(task -> task.subtopology() == part.id())
+                .filter(task -> task.subtopology() == subTopology.id())
                 .count();
     }
 

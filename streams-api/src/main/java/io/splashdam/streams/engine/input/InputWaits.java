@@ -121,8 +121,8 @@ final class InputWaits {
 
     private String application(Lane lane) {
         return order.graph()
-                .partOf(task(lane))
-                .map(part -> part.application().id())
+                .vertexOf(task(lane))
+                .map(vertex -> vertex.application().id())
                 .orElse("");
     }
 

@@ -48,7 +48,7 @@ final class Lane implements Merge.Input {
     /** Null unless the partition holds time. */
     private final @Nullable ScannedInput scanned;
 
-    private final Deque<Part> parts = new ArrayDeque<>();
+    private final Deque<Slice> slices = new ArrayDeque<>();
     private final @Nullable PackedInput packed;
     private @Nullable OffloadedTask worker;
 
@@ -64,11 +64,11 @@ final class Lane implements Merge.Input {
     /** No row from this one on has been processed. */
     private long untouchedRow;
 
-    /** True if the record at {@link #index} of the first part has been read. */
+    /** True if the record at {@link #index} of the first slice has been read. */
     private boolean isRead;
 
-    /** The first part, while it has further records. Most records then need not look at the queue. */
-    private @Nullable Part current;
+    /** The first slice, while it has further records. Most records then need not look at the queue. */
+    private @Nullable Slice current;
 
     private int index;
     private long nextTimestampMs;
@@ -95,7 +95,7 @@ final class Lane implements Merge.Input {
     private final Outliers outliers = new Outliers();
 
     /** Consecutive records of a batch: those from {@link #from} to {@link #to} (exclusive). */
-    interface Part {
+    interface Slice {
         SourceBatch batch();
 
         int from();
@@ -120,7 +120,7 @@ final class Lane implements Merge.Input {
         void process(int index);
     }
 
-    private record WholeBatch(SourceBatch batch, TaskInput input) implements Part {
+    private record WholeBatch(SourceBatch batch, TaskInput input) implements Slice {
         @Override
         public int from() {
             return 0;
@@ -265,7 +265,7 @@ final class Lane implements Merge.Input {
         }
         sizeBytes += RecordQueue.sizeBytes(batch);
         if (worker == null) {
-            parts.add(new WholeBatch(batch, input));
+            slices.add(new WholeBatch(batch, input));
         } else {
             worker.add(batch);
         }
@@ -290,27 +290,27 @@ final class Lane implements Merge.Input {
             updateClockIfEmpty();
             return false;
         }
-        Part part = current != null ? current : beginPart();
-        if (part == null) {
+        Slice slice = current != null ? current : beginSlice();
+        if (slice == null) {
             updateClockIfEmpty();
             return false;
         }
-        long logTimestampMs = part.batch().records().timestampMs(index);
-        nextTimestampMs = sharesInput ? logTimestampMs : part.read(index);
+        long logTimestampMs = slice.batch().records().timestampMs(index);
+        nextTimestampMs = sharesInput ? logTimestampMs : slice.read(index);
         boolean confirmsLast = isTentative
                 && Outliers.isConfirmed(
                         position.timeMs(), nextTimestampMs, queue.context().nowMs());
         long previousMs = confirmsLast ? position.timeMs() : logicalTimeMs;
         if (needsTimedPositions
-                && !part.readTimedPosition(index, timedPosition)
+                && !slice.readTimedPosition(index, timedPosition)
                 && writer != PositionHeader.NO_WRITER) {
             throw new IllegalStateException("Expected a position at offset "
-                    + part.batch().offset(index) + " of " + queue.partition() + ", but found none");
+                    + slice.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
         long snapshotMs = mayHaveSnapshotRows
-                ? SnapshotHeader.timeMs(part.batch().records().headers(index), isTable)
+                ? SnapshotHeader.timeMs(slice.batch().records().headers(index), isTable)
                 : SnapshotHeader.NONE;
-        ReplayTimes.Range replayed = packed == null ? queue.context().replayRange(part.batch(), index) : null;
+        ReplayTimes.Range replayed = packed == null ? queue.context().replayRange(slice.batch(), index) : null;
         if (replayed != null && replayed.rule() == ReplayTimes.Rule.EXACTLY) {
             snapshotMs = replayed.timeMs();
         }
@@ -358,12 +358,12 @@ final class Lane implements Merge.Input {
     private void lookAhead() {
         hasGrown = false;
         int left = sharesInput ? Outliers.NEIGHBOURS_OF_RESULT : Outliers.NEIGHBOURS;
-        Part first = parts.element();
-        for (Part part : parts) {
-            left = compareWith(part, part.equals(first) ? index + 1 : part.from(), left);
+        Slice first = slices.element();
+        for (Slice slice : slices) {
+            left = compareWith(slice, slice.equals(first) ? index + 1 : slice.from(), left);
         }
         while (left > 0 && addComputed()) {
-            left = compareWith(parts.getLast(), parts.getLast().from(), left);
+            left = compareWith(slices.getLast(), slices.getLast().from(), left);
         }
         PackedInput blocks = packed == null ? null : packed.remaining();
         while (left > 0 && blocks != null && blocks.unpackNext()) {
@@ -376,14 +376,14 @@ final class Lane implements Merge.Input {
         }
     }
 
-    /** Looks at up to {@code count} records of a part. Returns how many more are needed. */
-    private int compareWith(Part part, int from, int count) {
+    /** Looks at up to {@code count} records of a slice. Returns how many more are needed. */
+    private int compareWith(Slice slice, int from, int count) {
         TimedPosition later = new TimedPosition(new Position());
         int left = count;
-        for (int i = from; i < part.to() && left > 0; i++) {
-            long timeMs = sharesInput && part.readTimedPosition(i, later)
+        for (int i = from; i < slice.to() && left > 0; i++) {
+            long timeMs = sharesInput && slice.readTimedPosition(i, later)
                     ? later.position().timeMs()
-                    : part.read(i);
+                    : slice.read(i);
             if (timeMs >= 0 && isAheadOf(timeMs)) {
                 position.setTime(Math.max(logicalTimeMs, timeMs));
             }
@@ -392,18 +392,18 @@ final class Lane implements Merge.Input {
         return left;
     }
 
-    /** Returns the first part that has a record, or null. */
-    private @Nullable Part beginPart() {
-        for (Part part = firstPart(); part != null; part = firstPart()) {
-            index = part.from();
-            nextRow = part.row(index);
-            if (index < part.to()) {
-                round = part.batch().round();
-                current = part;
-                return part;
+    /** Returns the first slice that has a record, or null. */
+    private @Nullable Slice beginSlice() {
+        for (Slice slice = firstSlice(); slice != null; slice = firstSlice()) {
+            index = slice.from();
+            nextRow = slice.row(index);
+            if (index < slice.to()) {
+                round = slice.batch().round();
+                current = slice;
+                return slice;
             }
             // A batch without records only advances the offset, for example past a transaction marker.
-            remove(part);
+            remove(slice);
         }
         return null;
     }
@@ -415,29 +415,29 @@ final class Lane implements Merge.Input {
     }
 
     private boolean addComputed() {
-        Part computed = worker == null ? null : worker.poll();
-        return computed != null && parts.add(computed);
+        Slice computed = worker == null ? null : worker.poll();
+        return computed != null && slices.add(computed);
     }
 
-    private @Nullable Part firstPart() {
-        if (parts.isEmpty()) {
+    private @Nullable Slice firstSlice() {
+        if (slices.isEmpty()) {
             addComputed();
         }
-        if (packed != null && parts.isEmpty() && packed.unpackNext()) {
-            parts.add(packed);
+        if (packed != null && slices.isEmpty() && packed.unpackNext()) {
+            slices.add(packed);
             sizeBytes += RecordQueue.sizeBytes(packed.batch());
         }
-        return parts.peek();
+        return slices.peek();
     }
 
-    private void remove(Part part) {
-        parts.remove();
+    private void remove(Slice slice) {
+        slices.remove();
         current = null;
         index = 0;
-        if (part.to() == part.batch().records().count()) {
-            sizeBytes -= RecordQueue.sizeBytes(part.batch());
+        if (slice.to() == slice.batch().records().count()) {
+            sizeBytes -= RecordQueue.sizeBytes(slice.batch());
             if (packed == null) {
-                queue.recycle(part.batch());
+                queue.recycle(slice.batch());
             }
         }
     }
@@ -509,24 +509,24 @@ final class Lane implements Merge.Input {
 
     /** Processes the next record. Requires {@link #hasNext}. */
     void processNext() {
-        Part part = Objects.requireNonNull(current);
+        Slice slice = Objects.requireNonNull(current);
         if (sharesInput) {
-            part.read(index);
+            slice.read(index);
         }
         int processed = index++;
         isRead = false;
         if (!isTentative) {
-            reportOutlier(part.batch().offset(processed));
+            reportOutlier(slice.batch().offset(processed));
             logicalTimeMs = position.timeMs();
         }
-        nextRow = part.row(index);
+        nextRow = slice.row(index);
         untouchedRow = nextRow;
 
-        queue.onProcessed(part.batch().offset(processed), nextTimestampMs);
-        if (index == part.to()) {
-            remove(part);
+        queue.onProcessed(slice.batch().offset(processed), nextTimestampMs);
+        if (index == slice.to()) {
+            remove(slice);
         }
-        part.process(processed);
+        slice.process(processed);
         updateClockIfEmpty();
     }
 
@@ -547,9 +547,9 @@ final class Lane implements Merge.Input {
 
     /** Returns the timestamp that the next record has in the log, or {@code otherwiseMs} if that is unknown. */
     long nextLogTimestampMs(long otherwiseMs) {
-        Part part = parts.peek();
-        return part != null && part.from() < part.to()
-                ? part.batch().records().timestampMs(Math.max(index, part.from()))
+        Slice slice = slices.peek();
+        return slice != null && slice.from() < slice.to()
+                ? slice.batch().records().timestampMs(Math.max(index, slice.from()))
                 : otherwiseMs;
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Runs one stateless task ahead of the stream thread, on one worker of the {@link WorkerPool} at a time.
  *
  * <pre>
- *   stream thread   add ─► batches          computed parts ─► poll ─► released record by record, in the order of time
+ *   stream thread   add ─► batches          computed slices ─► poll ─► released record by record, in the order of time
  *   worker                    └─► task.process ─┘
  * </pre>
  *
@@ -27,7 +27,7 @@ final class OffloadedTask {
     private final TaskInput input;
     private final Alarm alarm = new Alarm();
     private final Deque<SourceBatch> batches = new ArrayDeque<>();
-    private final Deque<ComputedPart> computed = new ArrayDeque<>();
+    private final Deque<ComputedSlice> computed = new ArrayDeque<>();
 
     /** The index of the next record in the first batch. */
     private int next;
@@ -52,14 +52,14 @@ final class OffloadedTask {
     }
 
     /** Returns the next records with their results, or null if none have been computed. */
-    synchronized Lane.@Nullable Part poll() {
-        ComputedPart part = computed.poll();
-        if (part != null) {
-            computedRecords -= part.records();
-            computedBytes -= part.results.sizeBytes();
+    synchronized Lane.@Nullable Slice poll() {
+        ComputedSlice slice = computed.poll();
+        if (slice != null) {
+            computedRecords -= slice.records();
+            computedBytes -= slice.results.sizeBytes();
             schedule();
         }
-        return part;
+        return slice;
     }
 
     /** Returns true if {@link #poll} will return further records, even if none are added. */
@@ -70,26 +70,26 @@ final class OffloadedTask {
     private void schedule() {
         if (!isBusy && !batches.isEmpty() && workers.hasRoom(computedRecords, computedBytes)) {
             isBusy = true;
-            ComputedPart part = new ComputedPart(batches.element(), next);
-            workers.execute(() -> finish(part.compute()));
+            ComputedSlice slice = new ComputedSlice(batches.element(), next);
+            workers.execute(() -> finish(slice.compute()));
         }
     }
 
-    private synchronized void finish(ComputedPart part) {
-        computed.add(part);
-        computedRecords += part.records();
-        computedBytes += part.results.sizeBytes();
-        next = part.to;
-        if (next == part.batch.records().count()) {
+    private synchronized void finish(ComputedSlice slice) {
+        computed.add(slice);
+        computedRecords += slice.records();
+        computedBytes += slice.results.sizeBytes();
+        next = slice.to;
+        if (next == slice.batch.records().count()) {
             batches.remove();
             next = 0;
         }
-        hasFailed = part.failure != null;
+        hasFailed = slice.failure != null;
         isBusy = hasFailed;
         schedule();
     }
 
-    private final class ComputedPart implements Lane.Part {
+    private final class ComputedSlice implements Lane.Slice {
         private final SourceBatch batch;
         private final int from;
         private final ExchangeResults results = new ExchangeResults();
@@ -103,7 +103,7 @@ final class OffloadedTask {
         /** What the last record has thrown. The stream thread throws it when it reaches that record. */
         private @Nullable Throwable failure;
 
-        ComputedPart(SourceBatch batch, int from) {
+        ComputedSlice(SourceBatch batch, int from) {
             this.batch = batch;
             this.from = from;
             this.to = from;
@@ -112,7 +112,7 @@ final class OffloadedTask {
         }
 
         /** Processes records for the length of a time slice, or until their results are too many. */
-        ComputedPart compute() {
+        ComputedSlice compute() {
             task.collectInto(results);
             alarm.set();
             try {

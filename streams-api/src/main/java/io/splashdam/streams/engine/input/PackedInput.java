@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Unpacks the blocks of a {@link Lane}, one at a time. Owned by the stream thread.
  */
-final class PackedInput implements Lane.Part {
+final class PackedInput implements Lane.Slice {
 
     private final TaskInput input;
 
@@ -86,7 +86,7 @@ final class PackedInput implements Lane.Part {
         return copy;
     }
 
-    /** Makes this part hold the rows of the next record. Returns false if there is none. */
+    /** Makes this slice hold the rows of the next record. Returns false if there is none. */
     boolean unpackNext() {
         SourceBatch batch = packed.peek();
         if (batch == null) {
@@ -175,7 +175,7 @@ final class PackedInput implements Lane.Part {
     @Override
     public boolean readTimedPosition(int index, TimedPosition into) {
         if (!isBlock) {
-            return Lane.Part.super.readTimedPosition(index, into);
+            return Lane.Slice.super.readTimedPosition(index, into);
         }
         if (decodedTimedPositions == 0 || !into.equals(decodedInto)) {
             decodedTimedPositions = 0;

@@ -5,7 +5,7 @@ import io.splashdam.streams.engine.log.Renewals;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.plan.order.Chain;
 import io.splashdam.streams.engine.plan.order.OrderPlan;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ public final class StoppedWriters {
     private static final Logger log = LoggerFactory.getLogger(StoppedWriters.class);
 
     private final OrderPlan order;
-    private final List<Part> parts;
+    private final List<Vertex> vertices;
     private final Renewals renewals;
 
     /** Only grows, because the renewals are read again for each application that is added. */
@@ -34,8 +34,8 @@ public final class StoppedWriters {
 
     public StoppedWriters(TaskPlan plan, LogClient logClient) {
         this.order = plan.order();
-        this.parts = order.isOrdered()
-                ? plan.partitions().keySet().stream().map(order::part).toList()
+        this.vertices = order.isOrdered()
+                ? plan.partitions().keySet().stream().map(order::vertex).toList()
                 : List.of();
         this.renewals = new Renewals(logClient, Chain.MAX_WAIT_MS);
     }
@@ -45,7 +45,7 @@ public final class StoppedWriters {
         Set<String> stopped = new HashSet<>(applicationIds);
         stopped.removeIf(id -> !order.isFound(id));
         // The records of this application would not carry the hold to the windows of a later one.
-        if (stopped.isEmpty() || order.hasWindowsBehind() || parts.stream().anyMatch(this::ignoresHolds)) {
+        if (stopped.isEmpty() || order.hasWindowsBehind() || vertices.stream().anyMatch(this::ignoresHolds)) {
             return Set.of();
         }
         followed.addAll(stopped);
@@ -61,15 +61,15 @@ public final class StoppedWriters {
         return stopped;
     }
 
-    private boolean ignoresHolds(Part part) {
-        ProcessorTopology topology = part.application().topology();
-        return !order.isTimed(part.subTopology().id())
-                && part.subTopology().nodes().stream()
+    private boolean ignoresHolds(Vertex vertex) {
+        ProcessorTopology topology = vertex.application().topology();
+        return !order.isTimed(vertex.subTopology().id())
+                && vertex.subTopology().nodes().stream()
                         .anyMatch(node -> node instanceof ProcessorNode own && OrderPlan.closesByTime(topology, own));
     }
 
     private Set<String> writersOfTables() {
-        return parts.stream()
+        return vertices.stream()
                 .flatMap(StoppedWriters::tableTopics)
                 .flatMap(topic -> order.awaitedWriters(topic).stream())
                 .flatMap(writer -> order.graph().upstream(writer).stream())
@@ -77,10 +77,10 @@ public final class StoppedWriters {
                 .collect(Collectors.toSet());
     }
 
-    private static Stream<String> tableTopics(Part part) {
-        ProcessorTopology topology = part.application().topology();
-        return part.subTopology().sources().stream()
-                .filter(source -> topology.isReadAsTable(part.subTopology(), source))
+    private static Stream<String> tableTopics(Vertex vertex) {
+        ProcessorTopology topology = vertex.application().topology();
+        return vertex.subTopology().sources().stream()
+                .filter(source -> topology.isReadAsTable(vertex.subTopology(), source))
                 .flatMap(source -> source.topics().stream())
                 .filter(topic -> !topology.isRepartition(topic));
     }

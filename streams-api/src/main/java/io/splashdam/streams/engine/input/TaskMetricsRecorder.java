@@ -18,7 +18,7 @@ public final class TaskMetricsRecorder {
         this.metrics = metrics;
     }
 
-    public void add(Task task, SubTopology part, UnaryOperator<String> logTopic) {
+    public void add(Task task, SubTopology subTopology, UnaryOperator<String> logTopic) {
         if (metrics.hasBuiltIn()) {
             TaskMetrics added = new TaskMetrics(metrics, task.id().toString(), task::droppedCount);
             StateStores stores = task.stores();
@@ -26,7 +26,8 @@ public final class TaskMetricsRecorder {
                 stores.all().forEach(added::addStore);
             }
             byTask.put(task, added);
-            part.sources()
+            subTopology
+                    .sources()
                     .forEach(source -> added.addSource(
                             source.name(),
                             source.topics().stream().map(logTopic).toList()));

@@ -15,7 +15,7 @@ import io.splashdam.streams.engine.order.UpstreamProgress.Input;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.plan.order.Chain;
 import io.splashdam.streams.engine.plan.order.Lineage;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.task.CallMarks;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.WatermarkInput;
@@ -104,7 +104,7 @@ final class WriterProgress {
     private record Stall(long offset, long sinceMs) {}
 
     /** A topic of the log, and the sub-topology that merges its writers. */
-    private record Merged(String topic, Part reader, List<Part> writers) {}
+    private record Merged(String topic, Vertex reader, List<Vertex> writers) {}
 
     /**
      *  @param promises by topic and writer
@@ -170,7 +170,7 @@ final class WriterProgress {
         Set<Merged> merged = asking.stream()
                 .map(queue -> new Merged(
                         queue.partition().topic(),
-                        plan.order().part(queue.task().id().subtopology()),
+                        plan.order().vertex(queue.task().id().subtopology()),
                         plan.order().awaitedWriters(queue.topic())))
                 .filter(each -> !each.writers.isEmpty())
                 .collect(Collectors.toSet());

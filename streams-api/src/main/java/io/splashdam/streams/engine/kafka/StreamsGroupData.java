@@ -32,16 +32,16 @@ final class StreamsGroupData {
 
     /** Returns what a member sends to the coordinator. */
     static StreamsRebalanceData of(GroupMember.Context context, ClientSettings settings) {
-        Map<String, StreamsRebalanceData.Subtopology> parts = new HashMap<>();
-        for (SubTopologyTopics part : context.topics()) {
-            parts.put(
-                    Integer.toString(part.id()),
+        Map<String, StreamsRebalanceData.Subtopology> byId = new HashMap<>();
+        for (SubTopologyTopics subTopology : context.topics()) {
+            byId.put(
+                    Integer.toString(subTopology.id()),
                     new StreamsRebalanceData.Subtopology(
-                            part.sources(),
-                            part.repartitionSinks(),
-                            topics(part.repartitionSources(), settings),
-                            topics(part.changelogs(), settings),
-                            part.copartitioned()));
+                            subTopology.sources(),
+                            subTopology.repartitionSinks(),
+                            topics(subTopology.repartitionSources(), settings),
+                            topics(subTopology.changelogs(), settings),
+                            subTopology.copartitioned()));
         }
         return new StreamsRebalanceData(
                 UUID.fromString(context.processId()),
@@ -50,7 +50,7 @@ final class StreamsGroupData {
                         .map(HostInfo::buildFromEndpoint)
                         .map(server -> new StreamsRebalanceData.HostInfo(server.host(), server.port())),
                 settings.rack(),
-                parts,
+                byId,
                 context.settings().tags(),
                 () -> offsets(context::storedPositions, context.layout()),
                 () -> offsets(context::knownEnds, context.layout()));

@@ -101,7 +101,7 @@ public final class TaskDatabases {
     }
 
     private String consequences(TaskId task, List<StoreSpec> specs) {
-        if (topology.globals().stream().anyMatch(part -> part.id() == task.subtopology())) {
+        if (topology.globals().stream().anyMatch(subTopology -> subTopology.id() == task.subtopology())) {
             return "the global store is filled again from its topic";
         }
         List<String> stores = new ArrayList<>();

@@ -78,7 +78,7 @@ public final class RepartitionTopics {
 
     private int maxBytes(ProcessorTopology topology) {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.sources().stream())
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .flatMap(source -> source.topics().stream())
                 .filter(topic -> !topology.isRepartition(topic))
                 .map(topic -> logClient.topicSettings(topic).getOrDefault("max.message.bytes", "0"))

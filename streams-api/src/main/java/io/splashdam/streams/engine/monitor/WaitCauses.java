@@ -7,7 +7,7 @@ import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.monitor.TaskDelay.Kind;
 import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.plan.order.PipelineGraph;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,13 +34,13 @@ public final class WaitCauses {
     private final Map<TopicPartition, String> transactions = new HashMap<>();
 
     /** A partition that an upstream task reads. */
-    private record Input(Part part, TopicPartition partition) {
+    private record Input(Vertex vertex, TopicPartition partition) {
         String task() {
-            return part.subTopology().id() + "_" + partition.partition();
+            return vertex.subTopology().id() + "_" + partition.partition();
         }
 
         String application() {
-            return part.application().id();
+            return vertex.application().id();
         }
     }
 
@@ -48,18 +48,18 @@ public final class WaitCauses {
     public WaitCauses(LogClient log, OrderPlan order, List<Waiting> waits) {
         this.log = log;
         this.graph = order.graph();
-        for (Part part : order.upstream()) {
-            if (!part.inputsInLog().isEmpty()) {
-                commits.computeIfAbsent(part.application().id(), log::latestCommits);
+        for (Vertex vertex : order.upstream()) {
+            if (!vertex.inputsInLog().isEmpty()) {
+                commits.computeIfAbsent(vertex.application().id(), log::latestCommits);
             }
-            part.inputsInLog()
+            vertex.inputsInLog()
                     .forEach(topic -> IntStream.range(0, log.partitionCount(topic))
-                            .forEach(number -> inputs.add(new Input(part, new TopicPartition(topic, number)))));
+                            .forEach(number -> inputs.add(new Input(vertex, new TopicPartition(topic, number)))));
         }
-        inputs.sort(
-                Comparator.comparing((Input input) -> graph.upstream(input.part).size())
-                        .thenComparingLong(input ->
-                                CommitMetadata.decode(commit(input).metadata()).partitionTimeMs()));
+        inputs.sort(Comparator.comparing(
+                        (Input input) -> graph.upstream(input.vertex).size())
+                .thenComparingLong(
+                        input -> CommitMetadata.decode(commit(input).metadata()).partitionTimeMs()));
         this.ends = log.logEndOffsets(Stream.concat(
                         inputs.stream().map(Input::partition), waits.stream().flatMap(WaitCauses::partitions))
                 .collect(Collectors.toSet()));
@@ -80,12 +80,12 @@ public final class WaitCauses {
 
     /** Returns a sentence that names the first cause of a wait, or an empty text. */
     public String find(Waiting waiting, WaitCauses earlier) {
-        Set<Part> upstream = partitions(waiting)
+        Set<Vertex> upstream = partitions(waiting)
                 .flatMap(partition -> graph.writers(partition.topic()).stream())
                 .flatMap(writer -> graph.upstream(writer).stream())
                 .collect(Collectors.toSet());
         List<Input> all =
-                inputs.stream().filter(input -> upstream.contains(input.part)).toList();
+                inputs.stream().filter(input -> upstream.contains(input.vertex)).toList();
         List<Input> behind = all.stream()
                 .filter(input -> commit(input).offset() < earlier.ends.getOrDefault(input.partition, 0L))
                 .toList();

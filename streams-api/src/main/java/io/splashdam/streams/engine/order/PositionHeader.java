@@ -18,7 +18,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the last header of a record in a topic of the user that a later part of the pipeline reads.
+ * Writes and reads the last header of a record in a topic of the user that a later sub-topology of the pipeline reads.
  *
  * <pre>
  *   splashdam.position   version:1  writer  timed-position      a zig-zag varint, and a {@link TimedPosition}

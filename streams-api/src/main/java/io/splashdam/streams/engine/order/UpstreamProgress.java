@@ -5,7 +5,7 @@ import io.splashdam.streams.engine.plan.order.Lineage;
 import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.plan.order.PipelineGraph;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.watermark.CombinedWatermark;
 import io.splashdam.streams.engine.watermark.HeldTimes;
@@ -38,15 +38,15 @@ import java.util.stream.Stream;
 public final class UpstreamProgress {
     private final OrderPlan plan;
     private final PipelineGraph graph;
-    private final Map<Part, Integer> taskCounts;
+    private final Map<Vertex, Integer> taskCounts;
 
     /** For each input of an upstream task, what its writers have promised. */
     private final Map<Input, PromiseQueue> promiseQueues = new HashMap<>();
 
-    /** The same for each task that relays watermarks, by {@link Part#writer}. They apply from a watermark on. */
+    /** The same for each task that relays watermarks, by {@link Vertex#writer}. They apply from a watermark on. */
     private final Map<Long, PromiseQueue> relayed = new HashMap<>();
 
-    private final Map<Part, List<Task>> tasks = new HashMap<>();
+    private final Map<Vertex, List<Task>> tasks = new HashMap<>();
     private Round round = new Round(0, Map.of(), Map.of(), Set.of());
 
     /** A partition that an application reads. */
@@ -85,20 +85,20 @@ public final class UpstreamProgress {
     }
 
     /** @param taskCounts the numbers of tasks of {@link OrderPlan#upstream} */
-    public UpstreamProgress(OrderPlan plan, Map<Part, Integer> taskCounts) {
+    public UpstreamProgress(OrderPlan plan, Map<Vertex, Integer> taskCounts) {
         this.plan = plan;
         this.graph = plan.graph();
         this.taskCounts = taskCounts;
     }
 
     /** Returns the topics whose commits and ends a round needs for some readers, by the application that reads them. */
-    public Map<String, Set<String>> topics(Stream<Part> writers) {
-        return writers.flatMap(part -> graph.upstream(part).stream())
-                .filter(part -> !part.inputs().isEmpty())
+    public Map<String, Set<String>> topics(Stream<Vertex> writers) {
+        return writers.flatMap(vertex -> graph.upstream(vertex).stream())
+                .filter(vertex -> !vertex.inputs().isEmpty())
                 .collect(Collectors.groupingBy(
-                        part -> part.application().id(),
+                        vertex -> vertex.application().id(),
                         Collectors.flatMapping(
-                                part -> part.inputs().stream().filter(part.application()::readsFromLog),
+                                vertex -> vertex.inputs().stream().filter(vertex.application()::readsFromLog),
                                 Collectors.toSet())));
     }
 
@@ -109,12 +109,12 @@ public final class UpstreamProgress {
     }
 
     /**
-     * Returns what the tasks that write a topic promise a reader that merges them, by {@link Part#writer}. They have {@link
+     * Returns what the tasks that write a topic promise a reader that merges them, by {@link Vertex#writer}. They have {@link
      * Promise#NONE} while it is unknown what is held before the topic (docs/internals/order.md#the-order).
      *
      * @param topic the name in the log
      */
-    public Map<Long, Promise> promises(String topic, Part reader) {
+    public Map<Long, Promise> promises(String topic, Vertex reader) {
         Map<Long, Promise> promises = derivePromises(topic, reader);
         if (graph.writersBefore(topic, reader).stream().anyMatch(writer -> lacksTime(writer, topic))
                 || graph.awaited(topic, reader).stream().anyMatch(this::isOutdated)) {
@@ -123,16 +123,16 @@ public final class UpstreamProgress {
         return promises;
     }
 
-    /** Returns true if the commits of a part do not fit its present plan. Its tasks may hold records that these commits omit. */
-    private boolean isOutdated(Part part) {
-        OrderedApplication application = part.application();
-        return inputsOf(part).stream()
+    /** Returns true if the commits of a sub-topology do not fit its present plan. Its tasks may hold records that these commits omit. */
+    private boolean isOutdated(Vertex vertex) {
+        OrderedApplication application = vertex.application();
+        return inputsOf(vertex).stream()
                         .anyMatch(input -> Lineage.differ(committed(input).lineage, application.lineage()))
-                || part.outputs().stream()
-                        .anyMatch(topic -> plan.isOrderedForOthers(application, topic) && lacksTime(part, topic));
+                || vertex.outputs().stream()
+                        .anyMatch(topic -> plan.isOrderedForOthers(application, topic) && lacksTime(vertex, topic));
     }
 
-    private boolean lacksTime(Part writer, String topic) {
+    private boolean lacksTime(Vertex writer, String topic) {
         if (!plan.commitsTimes(writer)
                 || (plan.isFound(writer) && writer.inputs().isEmpty())) {
             return false;
@@ -146,21 +146,22 @@ public final class UpstreamProgress {
                                 .isEmpty();
     }
 
-    /** Returns the parts that may commit the times of a writer. Behind an exchange in memory, a task has no offsets of its own. */
-    private Stream<Part> ownUpstream(Part writer) {
-        return graph.upstream(writer).stream().filter(part -> part.application().equals(writer.application()));
+    /** Returns the sub-topologies that may commit the times of a writer. Behind an exchange in memory, a task has no offsets of its own. */
+    private Stream<Vertex> ownUpstream(Vertex writer) {
+        return graph.upstream(writer).stream()
+                .filter(vertex -> vertex.application().equals(writer.application()));
     }
 
-    private Stream<WriterTime> committedTimes(Stream<Part> parts, String topic) {
-        return parts.flatMap(part -> inputsOf(part).stream())
+    private Stream<WriterTime> committedTimes(Stream<Vertex> vertices, String topic) {
+        return vertices.flatMap(vertex -> inputsOf(vertex).stream())
                 .flatMap(input ->
                         Stream.ofNullable(committed(input).state.times().get(WriterTime.key(topic))));
     }
 
-    private Map<Long, Promise> derivePromises(String topic, Part reader) {
+    private Map<Long, Promise> derivePromises(String topic, Vertex reader) {
         Map<Long, Promise> promises = new HashMap<>();
-        for (Part writer : graph.writersBefore(topic, reader)) {
-            List<Part> cycle = graph.cycle(writer);
+        for (Vertex writer : graph.writersBefore(topic, reader)) {
+            List<Vertex> cycle = graph.cycle(writer);
             // Each task of a cycle may get records from all others.
             Promise ofCycle = all(cycle.stream()
                     .filter(any -> graph.isInCycle(writer) && !cycle.contains(reader))
@@ -203,8 +204,8 @@ public final class UpstreamProgress {
      * Returns how far a writer of a user's topic is, for a reader with watermarks: its own watermark, or else the time
      * of the slowest source partition. Returns -1 if the reader may see other timestamps.
      */
-    private long progressMs(Part writer, String topic, Part reader) {
-        Map<SourceNode, Part> origins = reader.subTopology().sources().stream()
+    private long progressMs(Vertex writer, String topic, Vertex reader) {
+        Map<SourceNode, Vertex> origins = reader.subTopology().sources().stream()
                 .filter(source -> source.watermarks() != null && source.topics().contains(topic))
                 .map(source -> plan.observers().originsOfTimestamps(reader, source))
                 .findFirst()
@@ -227,11 +228,11 @@ public final class UpstreamProgress {
         return promises.reduce(Promise.ofProducers(round.number), Promise::and);
     }
 
-    private List<Input> inputsOf(Part part) {
+    private List<Input> inputsOf(Vertex vertex) {
         List<Input> inputs = new ArrayList<>();
-        for (String topic : part.inputs()) {
-            for (int number = 0; number < taskCounts.getOrDefault(part, 0); number++) {
-                inputs.add(new Input(part.application().id(), new TopicPartition(topic, number)));
+        for (String topic : vertex.inputs()) {
+            for (int number = 0; number < taskCounts.getOrDefault(vertex, 0); number++) {
+                inputs.add(new Input(vertex.application().id(), new TopicPartition(topic, number)));
             }
         }
         return inputs;
@@ -242,28 +243,28 @@ public final class UpstreamProgress {
                 input, new Committed(0, WatermarkInput.NONE, MergeState.NONE, Position.FIRST, Lineage.NONE, false));
     }
 
-    private List<Task> tasksOf(Part part) {
-        List<Task> known = tasks.get(part);
+    private List<Task> tasksOf(Vertex vertex) {
+        List<Task> known = tasks.get(vertex);
         if (known != null) {
             return known;
         }
         Map<String, Promise> ofWriters = new HashMap<>();
-        for (String topic : part.inputs()) {
-            Promise common = derivePromises(topic, part).values().stream()
+        for (String topic : vertex.inputs()) {
+            Promise common = derivePromises(topic, vertex).values().stream()
                     .reduce(Promise::and)
                     .orElse(Promise.ofProducers(round.number));
-            ofWriters.put(topic, part.extractsTimestamps(topic) ? common.withoutPosition() : common);
+            ofWriters.put(topic, vertex.extractsTimestamps(topic) ? common.withoutPosition() : common);
         }
-        boolean isRelay = plan.relaysWatermarks(part);
+        boolean isRelay = plan.relaysWatermarks(vertex);
         List<Task> found = new ArrayList<>();
-        for (int number = 0; number < taskCounts.getOrDefault(part, 0); number++) {
-            found.add(task(part, number, ofWriters, isRelay));
+        for (int number = 0; number < taskCounts.getOrDefault(vertex, 0); number++) {
+            found.add(task(vertex, number, ofWriters, isRelay));
         }
-        tasks.put(part, found);
+        tasks.put(vertex, found);
         return found;
     }
 
-    private Task task(Part part, int number, Map<String, Promise> ofWriters, boolean isRelay) {
+    private Task task(Vertex vertex, int number, Map<String, Promise> ofWriters, boolean isRelay) {
         Promise promise = Promise.ofProducers(round.number);
         Position position = Position.FIRST;
         // An input that was empty can continue before the last record, as old events do after new rows.
@@ -271,7 +272,7 @@ public final class UpstreamProgress {
         Map<String, Long> heldMs = new HashMap<>();
         Map<Long, WriterTime> times = new HashMap<>();
         for (Map.Entry<String, Promise> each : ofWriters.entrySet()) {
-            Input input = new Input(part.application().id(), new TopicPartition(each.getKey(), number));
+            Input input = new Input(vertex.application().id(), new TopicPartition(each.getKey(), number));
             Committed commit = committed(input);
             Promise unread = ofUnread(input, commit, each.getValue());
             promise = promise.and(unread);
@@ -285,7 +286,7 @@ public final class UpstreamProgress {
                     .mapToLong(WriterTime::watermarkMs)
                     .min()
                     .orElse(WatermarkInput.NONE);
-            promise = promise.and(ofWatermark(part, number, committedMs, ofWriters));
+            promise = promise.and(ofWatermark(vertex, number, committedMs, ofWriters));
         }
         position = Position.max(Position.min(position, limit), promise.position());
         return new Task(
@@ -295,15 +296,15 @@ public final class UpstreamProgress {
     }
 
     /** A watermark is input too. Later records must not overtake it, nor the results that it releases in the task. */
-    private Promise ofWatermark(Part part, int number, long committedMs, Map<String, Promise> ofWriters) {
-        long boundMs = graph.watermarkBoundMs(part);
+    private Promise ofWatermark(Vertex vertex, int number, long committedMs, Map<String, Promise> ofWriters) {
+        long boundMs = graph.watermarkBoundMs(vertex);
         Promise common = all(ofWriters.values().stream());
         LongStream.Builder inputsMs = LongStream.builder();
-        for (SourceNode source : part.subTopology().sources()) {
+        for (SourceNode source : vertex.subTopology().sources()) {
             for (String topic : source.topics()) {
-                var partition = new TopicPartition(part.application().logTopic(topic), number);
+                var partition = new TopicPartition(vertex.application().logTopic(topic), number);
                 if (round.ends.containsKey(partition) && source.watermarks() != null) {
-                    inputsMs.add(committed(new Input(part.application().id(), partition)).partitionTimeMs - boundMs);
+                    inputsMs.add(committed(new Input(vertex.application().id(), partition)).partitionTimeMs - boundMs);
                 } else if (round.ends.containsKey(partition) && plan.passesWatermarks(topic)) {
                     WriterTime time = ofWriters
                             .getOrDefault(partition.topic(), Promise.NONE)
@@ -316,7 +317,7 @@ public final class UpstreamProgress {
         long dueMs = Math.min(
                 inputsMs.build().min().orElse(WatermarkInput.NONE),
                 common.position().timeMs() - boundMs);
-        PromiseQueue promiseQueue = relayed.computeIfAbsent(part.writer(number), any -> new PromiseQueue());
+        PromiseQueue promiseQueue = relayed.computeIfAbsent(vertex.writer(number), any -> new PromiseQueue());
         promiseQueue.add(dueMs, common);
         Promise reached = promiseQueue.at(committedMs);
         Position covered = new Position().append(committedMs + boundMs).append(Long.MAX_VALUE);

@@ -13,7 +13,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 
 /**
  * Names the task that has written a record without a position, so that readers can treat each task as a source partition
- * (docs/internals/order.md#separate-applications). Such a writer has the negated number of {@link PipelineGraph.Part#writer}.
+ * (docs/internals/order.md#separate-applications). Such a writer has the negated number of {@link PipelineGraph.Vertex#writer}.
  *
  * <pre>
  *   _sd   application  2 * sub-topology + claim  partition of the task  oldest held?       zig-zag varints

@@ -50,7 +50,7 @@ public final class ApplicationTotals {
     private long received(Predicate<TopologyNode> isCounted) {
         Map<String, Totals> totals = meter.totals();
         return app.topology().subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .filter(isCounted)
                 .mapToLong(node -> totals.getOrDefault(node.name(), Totals.NONE).netRecords())
                 .sum();

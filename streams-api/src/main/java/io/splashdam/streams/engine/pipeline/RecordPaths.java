@@ -50,11 +50,11 @@ public final class RecordPaths {
 
     public RecordPaths(List<TopologyOutline> applications) {
         for (TopologyOutline app : applications) {
-            for (SubTopology part : app.topology.subTopologies()) {
-                part.nodes().forEach(node -> nodes.add(new Node(app, part, node, false)));
+            for (SubTopology subTopology : app.topology.subTopologies()) {
+                subTopology.nodes().forEach(node -> nodes.add(new Node(app, subTopology, node, false)));
             }
-            for (SubTopology part : app.topology.globals()) {
-                nodes.add(new Node(app, part, part.sources().get(0), true));
+            for (SubTopology subTopology : app.topology.globals()) {
+                nodes.add(new Node(app, subTopology, subTopology.sources().get(0), true));
             }
         }
         for (Node node : nodes) {
@@ -242,13 +242,13 @@ public final class RecordPaths {
         final List<Node> joins = new ArrayList<>();
 
         private final TopologyOutline app;
-        private final SubTopology part;
+        private final SubTopology subTopology;
         private final TopologyNode node;
         private final boolean isGlobal;
 
-        Node(TopologyOutline app, SubTopology part, TopologyNode node, boolean isGlobal) {
+        Node(TopologyOutline app, SubTopology subTopology, TopologyNode node, boolean isGlobal) {
             this.app = app;
-            this.part = part;
+            this.subTopology = subTopology;
             this.node = node;
             this.isGlobal = isGlobal;
         }
@@ -286,11 +286,11 @@ public final class RecordPaths {
         }
 
         boolean readsTable() {
-            return node instanceof SourceNode source && part.isReadAsTable(source);
+            return node instanceof SourceNode source && subTopology.isReadAsTable(source);
         }
 
         boolean readsTableBesideStream() {
-            return isGlobal || (readsTable() && !part.sources().stream().allMatch(part::isReadAsTable));
+            return isGlobal || (readsTable() && !subTopology.sources().stream().allMatch(subTopology::isReadAsTable));
         }
 
         boolean is(Predicate<ProcessorNode> test) {
@@ -311,7 +311,7 @@ public final class RecordPaths {
         }
 
         boolean hasVersions() {
-            return is(processor -> part.stores().stream()
+            return is(processor -> subTopology.stores().stream()
                     .filter(store -> processor.stores().contains(store.name()))
                     .anyMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED));
         }

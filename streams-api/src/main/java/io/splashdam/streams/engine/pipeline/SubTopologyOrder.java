@@ -8,7 +8,7 @@ import io.splashdam.streams.engine.pipeline.ManagedApplication.Progress;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.order.OrderedApplication;
 import io.splashdam.streams.engine.plan.order.PipelineGraph;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -29,9 +29,9 @@ import java.util.stream.Stream;
  * may have added sub-topologies that the program does not have. Immutable.
  */
 public final class SubTopologyOrder {
-    private final Map<Part, ManagedApplication> owners = new LinkedHashMap<>();
+    private final Map<Vertex, ManagedApplication> owners = new LinkedHashMap<>();
 
-    private final List<Part> ordered;
+    private final List<Vertex> ordered;
 
     /**
      * Describes a sub-topology by the offsets that it commits.
@@ -46,39 +46,39 @@ public final class SubTopologyOrder {
         var graph = new PipelineGraph(applications.stream()
                 .map(app -> new OrderedApplication(app.id(), app.lifecycle().topology(), false))
                 .toList());
-        applications.forEach(app -> graph.partsOf(app.id()).forEach(part -> owners.put(part, app)));
+        applications.forEach(app -> graph.verticesOf(app.id()).forEach(vertex -> owners.put(vertex, app)));
         this.ordered = WritersFirst.order(List.copyOf(owners.keySet()), this::feeds, this::mayFeed);
     }
 
     /** Returns the sub-topologies that have stores, in the order in which their windows have to be closed. */
     public List<Progress> windowClosings() {
         return ordered.stream()
-                .filter(part -> !part.subTopology().stores().isEmpty())
+                .filter(vertex -> !vertex.subTopology().stores().isEmpty())
                 .map(this::windowClosing)
                 .toList();
     }
 
-    private Progress windowClosing(Part part) {
+    private Progress windowClosing(Vertex vertex) {
         var end = new EndOfInput(
-                owner(part).lifecycle(), List.of(part.subTopology()), sink -> leadsToOtherWindows(part, sink));
+                owner(vertex).lifecycle(), List.of(vertex.subTopology()), sink -> leadsToOtherWindows(vertex, sink));
         return timeout -> end.run(null, timeout);
     }
 
     /** Returns true if another application reads what a sink writes, and windows follow. */
-    private boolean leadsToOtherWindows(Part writer, SinkNode sink) {
+    private boolean leadsToOtherWindows(Vertex writer, SinkNode sink) {
         String topic = topology(writer).logTopic(owner(writer).id(), sink.topic());
         return sink.topicExtractor() == null
                 && ordered.stream()
                         .filter(reader -> owner(reader) != owner(writer) && reads(reader, topic))
                         .flatMap(reader -> WritersFirst.downstream(reader, ordered, this::feeds).stream())
-                        .anyMatch(part ->
-                                part.subTopology().nodes().stream().anyMatch(new Upstream(topology(part))::hasWindows));
+                        .anyMatch(vertex -> vertex.subTopology().nodes().stream()
+                                .anyMatch(new Upstream(topology(vertex))::hasWindows));
     }
 
     /** Returns how many sub-topologies a record can pass, or nothing if it can circle between applications. */
     public OptionalInt maxHops() {
         for (int index = 0; index < ordered.size(); index++) {
-            Part writer = ordered.get(index);
+            Vertex writer = ordered.get(index);
             if (ordered.subList(0, index).stream()
                     .anyMatch(reader -> owner(reader) != owner(writer) && mayFeed(writer, reader))) {
                 return OptionalInt.empty();
@@ -93,41 +93,42 @@ public final class SubTopologyOrder {
     }
 
     private Reader reader(int index) {
-        Part part = ordered.get(index);
-        String id = owner(part).id();
-        AppThreads threads = owner(part).lifecycle().started();
+        Vertex vertex = ordered.get(index);
+        String id = owner(vertex).id();
+        AppThreads threads = owner(vertex).lifecycle().started();
         List<String> topics = new ArrayList<>();
         Set<String> merged = new HashSet<>();
-        sourceTopics(part).forEach(topic -> {
-            boolean isRepartition = topology(part).isRepartition(topic);
+        sourceTopics(vertex).forEach(topic -> {
+            boolean isRepartition = topology(vertex).isRepartition(topic);
             String name = isRepartition ? ExchangeMode.physical(id, topic) : topic;
             topics.add(name);
             if (isRepartition
-                    && threads.planned().order().isOrdered(part.subTopology().id())) {
+                    && threads.planned().order().isOrdered(vertex.subTopology().id())) {
                 merged.add(name);
             }
         });
-        return new Reader(id, topics, merged, indexesBefore(index, writer -> mayFeed(writer, part)));
+        return new Reader(id, topics, merged, indexesBefore(index, writer -> mayFeed(writer, vertex)));
     }
 
     /** Returns the indexes of the {@link #readers} that may write one of some topics. */
     public List<Integer> writersOf(List<String> topics) {
         return indexesBefore(
-                ordered.size(), part -> choosesTopics(part) || writes(part).anyMatch(topics::contains));
+                ordered.size(),
+                vertex -> choosesTopics(vertex) || writes(vertex).anyMatch(topics::contains));
     }
 
-    private List<Integer> indexesBefore(int end, Predicate<Part> isSelected) {
+    private List<Integer> indexesBefore(int end, Predicate<Vertex> isSelected) {
         return IntStream.range(0, end)
                 .filter(index -> isSelected.test(ordered.get(index)))
                 .boxed()
                 .toList();
     }
 
-    private boolean feeds(Part writer, Part reader) {
+    private boolean feeds(Vertex writer, Vertex reader) {
         return writes(writer).anyMatch(topic -> reads(reader, topic));
     }
 
-    private boolean mayFeed(Part writer, Part reader) {
+    private boolean mayFeed(Vertex writer, Vertex reader) {
         return feeds(writer, reader)
                 || (choosesTopics(writer)
                         && reader.subTopology().sources().stream()
@@ -136,38 +137,38 @@ public final class SubTopologyOrder {
     }
 
     /** Returns the names in the log of the outputs and the dead letters, without the topics that are chosen for each record. */
-    private Stream<String> writes(Part part) {
-        Object deadLetters = owner(part)
+    private Stream<String> writes(Vertex vertex) {
+        Object deadLetters = owner(vertex)
                 .lifecycle()
                 .context()
                 .settings()
                 .given()
                 .get(StreamsConfig.ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME_CONFIG);
         return Stream.concat(
-                part.subTopology().sinks().stream()
+                vertex.subTopology().sinks().stream()
                         .filter(sink -> sink.topicExtractor() == null)
-                        .map(sink -> topology(part).logTopic(owner(part).id(), sink.topic())),
+                        .map(sink -> topology(vertex).logTopic(owner(vertex).id(), sink.topic())),
                 Stream.ofNullable(deadLetters).map(Object::toString));
     }
 
-    private static boolean choosesTopics(Part part) {
-        return part.subTopology().sinks().stream().anyMatch(sink -> sink.topicExtractor() != null);
+    private static boolean choosesTopics(Vertex vertex) {
+        return vertex.subTopology().sinks().stream().anyMatch(sink -> sink.topicExtractor() != null);
     }
 
     /** The applications have resolved their patterns, because a pipeline creates its topics before they start. */
-    private static boolean reads(Part part, String topic) {
-        return part.inputs().contains(topic);
+    private static boolean reads(Vertex vertex, String topic) {
+        return vertex.inputs().contains(topic);
     }
 
-    private static Stream<String> sourceTopics(Part part) {
-        return part.subTopology().sources().stream().flatMap(source -> source.topics().stream());
+    private static Stream<String> sourceTopics(Vertex vertex) {
+        return vertex.subTopology().sources().stream().flatMap(source -> source.topics().stream());
     }
 
-    private static ProcessorTopology topology(Part part) {
-        return part.application().topology();
+    private static ProcessorTopology topology(Vertex vertex) {
+        return vertex.application().topology();
     }
 
-    private ManagedApplication owner(Part part) {
-        return Objects.requireNonNull(owners.get(part));
+    private ManagedApplication owner(Vertex vertex) {
+        return Objects.requireNonNull(owners.get(vertex));
     }
 }

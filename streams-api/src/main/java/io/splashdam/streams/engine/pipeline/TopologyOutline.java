@@ -136,7 +136,7 @@ public final class TopologyOutline {
     public Set<String> internalTopics() {
         String id = config.applicationId();
         Stream<String> changelogs = topology.subTopologies().stream()
-                .flatMap(part -> part.stores().stream())
+                .flatMap(subTopology -> subTopology.stores().stream())
                 .filter(StoreSpec::hasOwnChangelog)
                 .map(store -> topology.changelogTopic(id, store.name()));
         return sorted(Stream.concat(
@@ -181,8 +181,8 @@ public final class TopologyOutline {
             return demanded;
         }
         return topology.subTopologies().stream()
-                .filter(part -> part.sinks().stream().anyMatch(sink -> topic.equals(sink.topic())))
-                .flatMap(part -> part.sources().stream())
+                .filter(subTopology -> subTopology.sinks().stream().anyMatch(sink -> topic.equals(sink.topic())))
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .flatMap(source -> source.topics().stream())
                 .mapToInt(before -> partitionsOf(before, partitionCount, seen))
                 .reduce(-1, Math::max);
@@ -310,24 +310,24 @@ public final class TopologyOutline {
     }
 
     private Stream<TopologyNode> nodes() {
-        return topology.subTopologies().stream().flatMap(part -> part.nodes().stream());
+        return topology.subTopologies().stream().flatMap(subTopology -> subTopology.nodes().stream());
     }
 
     private Stream<SourceNode> sources() {
-        return topology.subTopologies().stream().flatMap(part -> part.sources().stream());
+        return topology.subTopologies().stream().flatMap(subTopology -> subTopology.sources().stream());
     }
 
     private Stream<SourceNode> tableSources() {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.sources().stream().filter(part::isReadAsTable));
+                .flatMap(subTopology -> subTopology.sources().stream().filter(subTopology::isReadAsTable));
     }
 
     private Stream<SourceNode> globalSources() {
-        return topology.globals().stream().flatMap(part -> part.sources().stream());
+        return topology.globals().stream().flatMap(subTopology -> subTopology.sources().stream());
     }
 
     private Stream<SinkNode> sinks() {
-        return topology.subTopologies().stream().flatMap(part -> part.sinks().stream());
+        return topology.subTopologies().stream().flatMap(subTopology -> subTopology.sinks().stream());
     }
 
     private Stream<SinkNode> outputSinks() {

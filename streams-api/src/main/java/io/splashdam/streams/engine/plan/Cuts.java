@@ -56,7 +56,7 @@ final class Cuts {
         this.graph = new Upstream(topology);
         this.serdes = new StreamSerdes(topology);
         this.nodes = topology.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .toList();
         for (TopologyNode from : nodes) {
             for (TopologyNode to : nodes) {

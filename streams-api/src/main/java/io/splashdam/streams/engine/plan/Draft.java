@@ -78,7 +78,7 @@ public final class Draft {
     public Map<String, Integer> sourcePartitions() {
         Map<String, Integer> partitions = new TreeMap<>();
         topology.subTopologies().stream()
-                .flatMap(part -> part.sources().stream())
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .flatMap(source -> source.topics().stream())
                 .filter(topic -> !topology.isRepartition(topic))
                 .forEach(topic -> partitions.put(topic, catalog.partitionCount().applyAsInt(topic)));

@@ -49,40 +49,40 @@ public record ExecutionPlan(
                         .toList();
     }
 
-    private Stage stage(SubTopology part) {
-        List<String> reads = part.sources().stream()
+    private Stage stage(SubTopology subTopology) {
+        List<String> reads = subTopology.sources().stream()
                 .flatMap(source -> source.topicsOrPattern().stream())
                 .toList();
         return new Stage(
-                part.id(),
-                tasks.partitions().getOrDefault(part.id(), 0),
+                subTopology.id(),
+                tasks.partitions().getOrDefault(subTopology.id(), 0),
                 reads,
                 topology.repartitions().stream()
                         .filter(each -> each.isInserted() && reads.contains(each.topic()))
                         .collect(Collectors.toMap(Repartition::topic, Repartition::reason)),
-                part.nodes().stream()
+                subTopology.nodes().stream()
                         .filter(ProcessorNode.class::isInstance)
                         .flatMap(node -> topology.nodeCallSite(node.name()).stream())
                         .distinct()
                         .map(CallSite::toString)
                         .toList(),
-                part.sinks().stream()
+                subTopology.sinks().stream()
                         .map(sink -> sink.topicExtractor() == null ? sink.topic() : "(chosen by a function)")
                         .distinct()
                         .toList(),
-                part.nodes().stream()
-                        .flatMap(node -> costs(part, node))
+                subTopology.nodes().stream()
+                        .flatMap(node -> costs(subTopology, node))
                         .distinct()
                         .toList());
     }
 
-    private Stream<String> costs(SubTopology part, TopologyNode node) {
+    private Stream<String> costs(SubTopology subTopology, TopologyNode node) {
         String label =
                 topology.nodeCallSite(node.name()).map(CallSite::toString).orElse(node.name());
         String conversion =
                 new Conversions(topology, exchange, semantics.serdes().value()).of(node);
         return Stream.of(
-                        tasks.order().describeUpdates(part, node),
+                        tasks.order().describeUpdates(subTopology, node),
                         conversion.isEmpty() ? "" : "converts each value with " + conversion)
                 .filter(text -> !text.isEmpty())
                 .map(text -> label + " " + text);
@@ -100,7 +100,7 @@ public record ExecutionPlan(
     /** Says why an application with {@code exchange=local} has it. */
     public String reasonForOneInstance() {
         String returning = topology.subTopologies().stream()
-                .flatMap(part -> tasks.order().returningTopics(part.id()).stream())
+                .flatMap(subTopology -> tasks.order().returningTopics(subTopology.id()).stream())
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));

@@ -45,8 +45,8 @@ record ForwardJoins(TopologyBuilder builder, ForeignKeyNodes nodes, StoreSpec su
     private static final String FORWARD = "forward";
 
     static void apply(Draft draft) {
-        for (SubTopology part : draft.topology().subTopologies()) {
-            for (TopologyNode node : part.nodes()) {
+        for (SubTopology subTopology : draft.topology().subTopologies()) {
+            for (TopologyNode node : subTopology.nodes()) {
                 if (node instanceof ProcessorNode last && unwrapped(last) instanceof ForeignKeyNodes nodes) {
                     apply(draft, nodes, last.name());
                 }

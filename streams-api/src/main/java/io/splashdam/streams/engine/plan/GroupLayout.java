@@ -31,7 +31,7 @@ public final class GroupLayout {
     private final int orderedWriters;
     private final boolean mergesWriters;
     private final Set<TaskId> stateful = new TreeSet<>();
-    private final Map<Integer, SubTopology> parts = new HashMap<>();
+    private final Map<Integer, SubTopology> subTopologies = new HashMap<>();
 
     /**
      * Computes the tasks of a topology and their input partitions.
@@ -47,27 +47,27 @@ public final class GroupLayout {
                 .sum();
         this.mergesWriters = !taskPlan.order().mergedTopics().isEmpty();
         this.outputPartitions = topology.subTopologies().stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .filter(sink -> sink.topicExtractor() == null)
                 .map(sink -> ExchangeMode.TOPIC.topic(topology, applicationId, sink.topic()))
                 .distinct()
                 .mapToInt(topic -> Math.max(0, partitionCount.applyAsInt(topic)))
                 .sum();
-        for (SubTopology part : topology.subTopologies()) {
-            parts.put(part.id(), part);
-            for (int partition = 0; partition < taskPlan.partitions().getOrDefault(part.id(), 0); partition++) {
-                TaskId task = new TaskId(part.id(), partition);
+        for (SubTopology subTopology : topology.subTopologies()) {
+            subTopologies.put(subTopology.id(), subTopology);
+            for (int partition = 0; partition < taskPlan.partitions().getOrDefault(subTopology.id(), 0); partition++) {
+                TaskId task = new TaskId(subTopology.id(), partition);
                 inputs.put(task, new ArrayList<>());
-                if (!part.stores().isEmpty()) {
+                if (!subTopology.stores().isEmpty()) {
                     stateful.add(task);
                 }
             }
-            for (SourceNode source : part.sources()) {
+            for (SourceNode source : subTopology.sources()) {
                 for (String topic : source.topics()) {
                     String inLog = ExchangeMode.TOPIC.topic(topology, applicationId, topic);
                     int count = partitionCount.applyAsInt(inLog);
                     for (int partition = 0; partition < count; partition++) {
-                        add(new TaskId(part.id(), partition), new TopicPartition(inLog, partition));
+                        add(new TaskId(subTopology.id(), partition), new TopicPartition(inLog, partition));
                     }
                 }
             }
@@ -105,7 +105,7 @@ public final class GroupLayout {
 
     /** Returns the exchanges that have replaced inputs of a task, by their names in the log. */
     public List<String> replacedInputs(TaskId task) {
-        return part(task).sources().stream()
+        return subTopology(task).sources().stream()
                 .filter(source -> source.route() instanceof KeyRoute.Received)
                 .map(source ->
                         ExchangeMode.physical(applicationId, source.topics().get(0)))
@@ -126,12 +126,12 @@ public final class GroupLayout {
 
     /** Returns the names of a task's stores. */
     public Set<String> stores(TaskId task) {
-        return part(task).stores().stream().map(StoreSpec::name).collect(Collectors.toSet());
+        return subTopology(task).stores().stream().map(StoreSpec::name).collect(Collectors.toSet());
     }
 
     /** Returns the changelog partitions of a task. */
     public List<TopicPartition> changelogs(TaskId task) {
-        return part(task).stores().stream()
+        return subTopology(task).stores().stream()
                 .filter(StoreSpec::isLogged)
                 .map(store -> new TopicPartition(EngineConfig.changelogTopic(applicationId, store), task.partition()))
                 .toList();
@@ -146,12 +146,12 @@ public final class GroupLayout {
                 .hashCode();
     }
 
-    public SubTopology part(TaskId task) {
-        SubTopology part = parts.get(task.subtopology());
-        if (part == null) {
-            throw new IllegalArgumentException("Expected a task of " + parts.keySet() + ", but found " + task);
+    public SubTopology subTopology(TaskId task) {
+        SubTopology subTopology = subTopologies.get(task.subtopology());
+        if (subTopology == null) {
+            throw new IllegalArgumentException("Expected a task of " + subTopologies.keySet() + ", but found " + task);
         }
-        return part;
+        return subTopology;
     }
 
     /** Returns the number of tasks whose results later tasks may have to merge. */

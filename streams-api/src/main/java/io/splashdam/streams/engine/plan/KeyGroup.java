@@ -29,7 +29,8 @@ import org.apache.kafka.common.serialization.Serde;
  *
  * @param meetings the sets of sources whose equal keys meet in the stores and joins of the DSL
  */
-record KeyGroup(ProcessorTopology topology, Layout layout, List<SubTopology> parts, List<Set<SourceNode>> meetings) {
+record KeyGroup(
+        ProcessorTopology topology, Layout layout, List<SubTopology> subTopologies, List<Set<SourceNode>> meetings) {
     /** Returns the groups that have stores by key. */
     static List<KeyGroup> of(ProcessorTopology topology, Layout layout) {
         KeyGroup all = new KeyGroup(topology, layout, topology.subTopologies(), List.of());
@@ -37,12 +38,14 @@ record KeyGroup(ProcessorTopology topology, Layout layout, List<SubTopology> par
                 all.storesOfDsl().map(all::sourcesOf),
                 topology.joinInputs().values().stream()
                         .map(inputs -> all.sourcesBefore(node -> inputs.contains(node.name())))));
-        return connected(Stream.concat(meetings.stream(), all.parts.stream().map(SubTopology::sources))).stream()
+        return connected(Stream.concat(
+                        meetings.stream(), all.subTopologies.stream().map(SubTopology::sources)))
+                .stream()
                 .map(sources -> new KeyGroup(
                         topology,
                         layout,
-                        all.parts.stream()
-                                .filter(part -> sources.containsAll(part.sources()))
+                        all.subTopologies.stream()
+                                .filter(subTopology -> sources.containsAll(subTopology.sources()))
                                 .toList(),
                         meetings.stream().filter(sources::containsAll).toList()))
                 .filter(group -> group.stores().findAny().isPresent())
@@ -61,7 +64,7 @@ record KeyGroup(ProcessorTopology topology, Layout layout, List<SubTopology> par
     }
 
     Stream<SourceNode> sources() {
-        return parts.stream().flatMap(part -> part.sources().stream());
+        return subTopologies.stream().flatMap(subTopology -> subTopology.sources().stream());
     }
 
     /** Returns the sources that read no repartition topic. */
@@ -86,8 +89,8 @@ record KeyGroup(ProcessorTopology topology, Layout layout, List<SubTopology> par
     }
 
     Stream<StoreSpec> stores() {
-        return parts.stream()
-                .flatMap(part -> part.storesByKey().stream())
+        return subTopologies.stream()
+                .flatMap(subTopology -> subTopology.storesByKey().stream())
                 .distinct()
                 .flatMap(name -> topology.storeSpec(name).stream());
     }
@@ -141,12 +144,12 @@ record KeyGroup(ProcessorTopology topology, Layout layout, List<SubTopology> par
     }
 
     private Stream<TopologyNode> nodes() {
-        return parts.stream().flatMap(part -> part.nodes().stream());
+        return subTopologies.stream().flatMap(subTopology -> subTopology.nodes().stream());
     }
 
     Stream<SinkNode> sinksBefore(SourceNode source) {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .filter(sink -> source.topics().contains(sink.topic()));
     }
 

@@ -143,17 +143,17 @@ public final class MoreTasks {
     }
 
     /** Returns the number of tasks that a sub-topology of the {@link #plan} has had. */
-    public int earlierTasks(SubTopology part) {
-        return part.stores().stream()
-                .filter(store -> part.storesByKey().contains(store.name()))
+    public int earlierTasks(SubTopology subTopology) {
+        return subTopology.stores().stream()
+                .filter(store -> subTopology.storesByKey().contains(store.name()))
                 .mapToInt(this::earlierTasks)
                 .filter(count -> count > 0)
                 .min()
-                .orElse(earlierTasks.getOrDefault(part.id(), tasks(part)));
+                .orElse(earlierTasks.getOrDefault(subTopology.id(), tasks(subTopology)));
     }
 
-    public int tasks(SubTopology part) {
-        return plan.tasks().partitions().getOrDefault(part.id(), 0);
+    public int tasks(SubTopology subTopology) {
+        return plan.tasks().partitions().getOrDefault(subTopology.id(), 0);
     }
 
     /** Describes the state after the rescale. The layout already has what samples of keys have shown. */
@@ -174,8 +174,8 @@ public final class MoreTasks {
         public Sample unread(SourceNode source, KeyRoute.Hash hash) {
             // If an input has grown to the new number, its unread records may still be placed by the old one.
             return before.topology().subTopologies().stream()
-                            .anyMatch(part -> !Collections.disjoint(part.storesByKey(), moved)
-                                    && part.sources().stream()
+                            .anyMatch(subTopology -> !Collections.disjoint(subTopology.storesByKey(), moved)
+                                    && subTopology.sources().stream()
                                             .anyMatch(each -> each.name().equals(source.name())))
                     ? Sample.OTHER_HASH
                     : Sample.PLACED;

@@ -32,10 +32,14 @@ final class MoreThreads {
 
     /** Stored calls, and stores without a changelog, depend on which tasks have committed together. */
     private static boolean keepsState(Draft draft) {
-        List<SubTopology> parts = draft.topology().subTopologies();
+        List<SubTopology> subTopologies = draft.topology().subTopologies();
         return draft.catalog().exchange() == null
-                || (parts.stream().flatMap(part -> part.stores().stream()).allMatch(StoreSpec::isLogged)
-                        && parts.stream().flatMap(part -> part.nodes().stream()).noneMatch(OperatorKind.ASYNC::is));
+                || (subTopologies.stream()
+                                .flatMap(subTopology -> subTopology.stores().stream())
+                                .allMatch(StoreSpec::isLogged)
+                        && subTopologies.stream()
+                                .flatMap(subTopology -> subTopology.nodes().stream())
+                                .noneMatch(OperatorKind.ASYNC::is));
     }
 
     private static boolean isPackedBetter(Draft draft) {

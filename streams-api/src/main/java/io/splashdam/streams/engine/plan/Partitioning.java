@@ -62,7 +62,8 @@ final class Partitioning {
                         Stream.concat(group.topics(), group.inputs().map(Partitioning::exchangeOf))
                                 .map(draft.layout()::partitions),
                         group.inputs().flatMap(this::partitionCounts),
-                        group.parts().stream().map(part -> plain.partitions().getOrDefault(part.id(), 0)))
+                        group.subTopologies().stream()
+                                .map(subTopology -> plain.partitions().getOrDefault(subTopology.id(), 0)))
                 .map(counts -> counts.reduce(0, Math::max))
                 .filter(count -> count > 0)
                 .findFirst()
@@ -208,7 +209,7 @@ final class Partitioning {
         return tasks > 1
                 && draft.mayRewrite()
                 && group.topology().subTopologies().stream()
-                        .flatMap(part -> part.stores().stream())
+                        .flatMap(subTopology -> subTopology.stores().stream())
                         .anyMatch(store -> !store.isLogged());
     }
 
@@ -250,8 +251,9 @@ final class Partitioning {
         }
         if (!reason.isEmpty()) {
             draft.record(EXCHANGE + exchangeOf(input), reason);
-            var route =
-                    new KeyRoute.Sent(hash(input), group.parts().stream().anyMatch(part -> part.isReadAsTable(input)));
+            var route = new KeyRoute.Sent(
+                    hash(input),
+                    group.subTopologies().stream().anyMatch(subTopology -> subTopology.isReadAsTable(input)));
             var exchange = new Repartition(exchangeOf(input), tasks, false, reason);
             draft.edit(graph -> graph.routeByKey(input, route, exchange, senderId(input)));
         } else if (group.isKeyed(input)) {
@@ -261,7 +263,8 @@ final class Partitioning {
 
     /** Returns why an input needs an exchange, or an empty text. */
     private String newReason(SourceNode input) {
-        boolean isStateless = group.parts().stream().noneMatch(part -> part.reachesStoreByKey(input));
+        boolean isStateless =
+                group.subTopologies().stream().noneMatch(subTopology -> subTopology.reachesStoreByKey(input));
         for (String topic : input.topics()) {
             int count = draft.catalog().partitionCount().applyAsInt(topic);
             if (group.isKeyed(input) ? count > 0 && count != tasks : isStateless && count > tasks) {
@@ -295,7 +298,7 @@ final class Partitioning {
         return last
                 + 1
                 + topology.subTopologies().stream()
-                        .flatMap(part -> part.sources().stream())
+                        .flatMap(subTopology -> subTopology.sources().stream())
                         .toList()
                         .indexOf(input);
     }

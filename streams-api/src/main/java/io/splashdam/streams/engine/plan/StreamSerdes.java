@@ -94,7 +94,7 @@ final class StreamSerdes {
 
     private Optional<Known> writtenWith(TopologyNode node) {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.childrenOf(node.name()).stream())
+                .flatMap(subTopology -> subTopology.childrenOf(node.name()).stream())
                 .flatMap(child -> serdeOfInput(child).stream())
                 .findFirst();
     }

@@ -55,7 +55,7 @@ final class TableCopies {
         StoreShape shape = topology.storeSpec(store).orElseThrow().shape();
         Serde<?> keys = topology.storeSerdes(store).key();
         long writers = topology.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .filter(other -> other instanceof ProcessorNode user && user.mayWrite(writer.stores()))
                 .count();
         return writers == 1

@@ -29,14 +29,19 @@ public final class TaskLimit {
      * state without a question to the user.
      */
     public static boolean followsThreads(ProcessorTopology topology, Semantics semantics) {
-        List<SubTopology> parts = topology.subTopologies();
+        List<SubTopology> subTopologies = topology.subTopologies();
         return semantics.threads().isFollowed()
                 && !semantics.threads().hasGroups()
                 && semantics.isByTime()
                 && semantics.waitsForPartitions()
-                && parts.stream().anyMatch(part -> !part.stores().isEmpty())
-                && parts.stream().flatMap(part -> part.stores().stream()).allMatch(StoreSpec::hasOwnChangelog)
-                && parts.stream().flatMap(part -> part.nodes().stream()).noneMatch(TaskLimit::preventsRescale);
+                && subTopologies.stream()
+                        .anyMatch(subTopology -> !subTopology.stores().isEmpty())
+                && subTopologies.stream()
+                        .flatMap(subTopology -> subTopology.stores().stream())
+                        .allMatch(StoreSpec::hasOwnChangelog)
+                && subTopologies.stream()
+                        .flatMap(subTopology -> subTopology.nodes().stream())
+                        .noneMatch(TaskLimit::preventsRescale);
     }
 
     private static boolean preventsRescale(TopologyNode node) {
@@ -51,9 +56,9 @@ public final class TaskLimit {
         ProcessorTopology topology = draft.topology();
         Map<Integer, Integer> tasks = Partitioning.plainTasks(draft).partitions();
         List<KeyGroup> groups = new ArrayList<>(KeyGroup.of(topology, draft.layout()));
-        for (SubTopology part : topology.subTopologies()) {
-            if (groups.stream().noneMatch(group -> group.parts().contains(part))) {
-                groups.add(new KeyGroup(topology, draft.layout(), List.of(part), List.of()));
+        for (SubTopology subTopology : topology.subTopologies()) {
+            if (groups.stream().noneMatch(group -> group.subTopologies().contains(subTopology))) {
+                groups.add(new KeyGroup(topology, draft.layout(), List.of(subTopology), List.of()));
             }
         }
         boolean prefersOneTask =
@@ -62,8 +67,8 @@ public final class TaskLimit {
             draft.record(Layout.ONE_THREAD, "true");
         }
         for (KeyGroup group : groups) {
-            int widest = group.parts().stream()
-                    .mapToInt(part -> tasks.getOrDefault(part.id(), 0))
+            int widest = group.subTopologies().stream()
+                    .mapToInt(subTopology -> tasks.getOrDefault(subTopology.id(), 0))
                     .max()
                     .orElse(0);
             boolean hasState =

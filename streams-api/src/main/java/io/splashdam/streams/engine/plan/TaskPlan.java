@@ -4,7 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.graph.WritersFirst;
 import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.plan.order.OrderedApplication;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.topology.FlushStages;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -48,7 +48,7 @@ public record TaskPlan(
         Map<String, Integer> repartitionPartitionCounts,
         Set<TopicPartition> addedPartitions,
         OrderPlan order,
-        Map<Part, Integer> upstreamTasks) {
+        Map<Vertex, Integer> upstreamTasks) {
     /** The plan of an application whose topics are not known yet. */
     public static final TaskPlan EMPTY =
             new TaskPlan(List.of(), Map.of(), Map.of(), Set.of(), OrderPlan.ARRIVAL, Map.of());
@@ -65,10 +65,10 @@ public record TaskPlan(
      */
     public TaskPlan withOrder(OrderPlan kept, ToIntFunction<String> partitionCount) {
         Map<OrderedApplication, Map<Integer, Integer>> plans = new HashMap<>();
-        Map<Part, Integer> counts = new HashMap<>();
-        for (Part part : kept.upstream()) {
+        Map<Vertex, Integer> counts = new HashMap<>();
+        for (Vertex vertex : kept.upstream()) {
             Map<Integer, Integer> tasks = plans.computeIfAbsent(
-                    part.application(),
+                    vertex.application(),
                     each -> each.taskCounts().isEmpty()
                             ? ofApplication(
                                             each.id(),
@@ -77,7 +77,7 @@ public record TaskPlan(
                                             each.isLocal() ? ExchangeMode.LOCAL : ExchangeMode.PACKED)
                                     .partitions
                             : each.taskCounts());
-            counts.put(part, tasks.getOrDefault(part.subTopology().id(), 0));
+            counts.put(vertex, tasks.getOrDefault(vertex.subTopology().id(), 0));
         }
         return new TaskPlan(groups, partitions, repartitionPartitionCounts, addedPartitions, kept, counts);
     }
@@ -85,16 +85,16 @@ public record TaskPlan(
     /** Returns the numbers of the tasks whose records the reader of a topic merges. */
     public List<Long> awaitedWriters(String topic) {
         return order.awaitedWriters(topic).stream()
-                .flatMap(part -> IntStream.range(0, upstreamTasks.getOrDefault(part, 0))
-                        .mapToObj(task -> part.writer(task, topic)))
+                .flatMap(vertex -> IntStream.range(0, upstreamTasks.getOrDefault(vertex, 0))
+                        .mapToObj(task -> vertex.writer(task, topic)))
                 .toList();
     }
 
     /** Returns the awaited writer that owns the records without a header in a partition, or else 0. */
     public long claimant(String topic, int partition) {
         return order.awaitedWriters(topic).stream()
-                .filter(part -> order.claims(part, topic) && partition < upstreamTasks.getOrDefault(part, 0))
-                .mapToLong(part -> part.writer(partition, topic))
+                .filter(vertex -> order.claims(vertex, topic) && partition < upstreamTasks.getOrDefault(vertex, 0))
+                .mapToLong(vertex -> vertex.writer(partition, topic))
                 .findFirst()
                 .orElse(0);
     }
@@ -134,9 +134,9 @@ public record TaskPlan(
 
     private static boolean hasStatelessReader(ProcessorTopology topology, String topic) {
         return topology.subTopologies().stream()
-                .filter(part -> part.sources().stream()
+                .filter(subTopology -> subTopology.sources().stream()
                         .anyMatch(source -> source.topics().contains(topic)))
-                .allMatch(part -> part.storesByKey().isEmpty());
+                .allMatch(subTopology -> subTopology.storesByKey().isEmpty());
     }
 
     /** @param kept returns the number of partitions that a repartition topic keeps, or -1 */
@@ -149,10 +149,10 @@ public record TaskPlan(
         Map<Integer, Integer> partitions = new HashMap<>();
         Map<String, Integer> repartitionPartitionCounts = new HashMap<>();
         Copartitioning copartitioning = new Copartitioning(topology, partitionCount);
-        for (SubTopology part : ordered) {
+        for (SubTopology subTopology : ordered) {
             // All writers of the topics that this sub-topology reads have been processed before.
             copartitioning.align(repartitionPartitionCounts);
-            int tasks = part.sources().stream()
+            int tasks = subTopology.sources().stream()
                     .flatMap(source -> source.topics().stream()
                             .map(topic -> topology.isRepartition(topic)
                                     ? Objects.requireNonNullElse(
@@ -161,8 +161,8 @@ public record TaskPlan(
                                     : existing(topology.nodeLabel(source.name()), topic, partitionCount)))
                     .max(Integer::compare)
                     .orElse(0);
-            partitions.put(part.id(), tasks);
-            for (SinkNode sink : part.sinks()) {
+            partitions.put(subTopology.id(), tasks);
+            for (SinkNode sink : subTopology.sinks()) {
                 if (topology.isRepartition(sink.topic())) {
                     Integer required = copartitioning.required(sink.topic());
                     int wanted = required != null
@@ -187,10 +187,10 @@ public record TaskPlan(
     private static int readBefore(
             ProcessorTopology topology, List<String> joined, Map<Integer, Integer> partitions, int otherwise) {
         return topology.subTopologies().stream()
-                .filter(part -> partitions.containsKey(part.id())
-                        && part.sources().stream()
+                .filter(subTopology -> partitions.containsKey(subTopology.id())
+                        && subTopology.sources().stream()
                                 .anyMatch(source -> source.topics().stream().anyMatch(joined::contains)))
-                .map(part -> partitions.getOrDefault(part.id(), otherwise))
+                .map(subTopology -> partitions.getOrDefault(subTopology.id(), otherwise))
                 .findFirst()
                 .orElse(otherwise);
     }
@@ -206,11 +206,11 @@ public record TaskPlan(
                 ? repartitionPartitionCounts.getOrDefault(topic, 0)
                 : partitionCount.applyAsInt(topic);
         Upstream upstream = new Upstream(topology);
-        for (SubTopology part : topology.subTopologies()) {
-            for (TopologyNode node : part.nodes()) {
+        for (SubTopology subTopology : topology.subTopologies()) {
+            for (TopologyNode node : subTopology.nodes()) {
                 if (node instanceof ProcessorNode user
                         && !user.operator().isCustom()
-                        && !Collections.disjoint(user.stores(), part.storesByKey())) {
+                        && !Collections.disjoint(user.stores(), subTopology.storesByKey())) {
                     Map<Integer, String> topics = new TreeMap<>();
                     upstream.inTask(List.of(node))
                             .flatMap(each ->
@@ -255,7 +255,8 @@ public record TaskPlan(
         List<SubTopology> waiting = new ArrayList<>(topology.subTopologies());
         while (!waiting.isEmpty()) {
             SubTopology next = waiting.stream()
-                    .filter(part -> waiting.stream().noneMatch(other -> other != part && feeds(topology, other, part)))
+                    .filter(subTopology -> waiting.stream()
+                            .noneMatch(other -> other != subTopology && feeds(topology, other, subTopology)))
                     .findFirst()
                     .orElseGet(() -> firstInCycle(topology, waiting));
             waiting.remove(next);
@@ -274,21 +275,21 @@ public record TaskPlan(
         }
         BiPredicate<SubTopology, SubTopology> feeds = (from, into) -> feeds(topology, from, into);
         Set<String> unwritten = waiting.stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .map(SinkNode::topic)
                 .filter(topology::isRepartition)
                 .collect(Collectors.toSet());
         // Only an input from outside of the cycle determines a number of tasks.
         List<SubTopology> entriesFirst = waiting.stream()
-                .sorted(Comparator.comparing(
-                        part -> part.sources().stream().allMatch(source -> unwritten.containsAll(source.topics()))))
+                .sorted(Comparator.comparing(subTopology ->
+                        subTopology.sources().stream().allMatch(source -> unwritten.containsAll(source.topics()))))
                 .toList();
         return WritersFirst.order(entriesFirst, feeds, feeds).get(0);
     }
 
     private static StartFailure cycleFailure(ProcessorTopology topology, List<SubTopology> waiting) {
         List<String> ways = waiting.stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .filter(sink -> topology.isRepartition(sink.topic()))
                 .map(sink -> topology.nodeLabel(sink.name()) + " to " + sink.topic())
                 .toList();
@@ -306,19 +307,19 @@ public record TaskPlan(
 
     private static List<List<SubTopology>> groups(ProcessorTopology topology, List<SubTopology> ordered) {
         Map<Integer, List<SubTopology>> groupOf = new LinkedHashMap<>();
-        for (SubTopology part : ordered) {
+        for (SubTopology subTopology : ordered) {
             List<SubTopology> group = new ArrayList<>();
             for (SubTopology before : List.copyOf(ordered)) {
                 List<SubTopology> other = groupOf.get(before.id());
-                if (other != null && other != group && feeds(topology, before, part)) {
+                if (other != null && other != group && feeds(topology, before, subTopology)) {
                     group.addAll(other);
                     for (SubTopology member : other) {
                         groupOf.put(member.id(), group);
                     }
                 }
             }
-            group.add(part);
-            groupOf.put(part.id(), group);
+            group.add(subTopology);
+            groupOf.put(subTopology.id(), group);
         }
         return List.copyOf(new LinkedHashSet<>(groupOf.values()));
     }

@@ -72,18 +72,19 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
                 .filter(group -> setting.allowsWorkers && group.size() > 1)
                 .filter(group -> group.stream().allMatch(this::allowsWorkers))
                 .flatMap(List::stream)
-                .filter(part -> part.stores().isEmpty() && part.nodes().stream().allMatch(this::runsOnWorker))
-                .mapToInt(part -> tasks.partitions().getOrDefault(part.id(), 0))
+                .filter(subTopology -> subTopology.stores().isEmpty()
+                        && subTopology.nodes().stream().allMatch(this::runsOnWorker))
+                .mapToInt(subTopology -> tasks.partitions().getOrDefault(subTopology.id(), 0))
                 .sum();
     }
 
-    private boolean allowsWorkers(SubTopology part) {
+    private boolean allowsWorkers(SubTopology subTopology) {
         OrderPlan order = tasks.order();
-        List<String> topics = part.sources().stream()
+        List<String> topics = subTopology.sources().stream()
                 .flatMap(source -> source.topics().stream())
                 .toList();
         return topics.size() == 1
-                && !(order.isTimed(part.id()) && order.isBehindHolders(part.id()))
+                && !(order.isTimed(subTopology.id()) && order.isBehindHolders(subTopology.id()))
                 && (topology.isRepartition(topics.get(0))
                         || !order.mergedTopics().contains(topics.get(0)));
     }
@@ -124,7 +125,7 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
         int present = Math.max(1, widestStage());
         int wanted = (setting.count + present - 1) / present * present;
         String settings = topology.subTopologies().stream()
-                .flatMap(part -> part.sources().stream())
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .flatMap(source -> source.topics().stream())
                 .filter(topic -> !topology.isRepartition(topic))
                 .sorted()
@@ -132,7 +133,7 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
                         .toString())
                 .collect(Collectors.joining(" and "));
         return topology.subTopologies().stream()
-                        .allMatch(part -> part.storesByKey().isEmpty())
+                        .allMatch(subTopology -> subTopology.storesByKey().isEmpty())
                 ? "In a pipeline, use " + settings + "."
                 : "Before the first run of a pipeline, use " + settings + ". Once the application has run, use "
                         + Remedy.rescale(wanted) + ".";

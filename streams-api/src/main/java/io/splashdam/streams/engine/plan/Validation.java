@@ -58,13 +58,14 @@ final class Validation {
         ProcessorTopology topology = draft.topology();
         boolean placesKeys = draft.mayRewrite() && draft.catalog().exchange() != ExchangeMode.TOPIC;
         Set<String> affected = topology.subTopologies().stream()
-                .filter(part -> !placesKeys || part.nodes().stream().anyMatch(Validation::isProcessorWithStore))
-                .flatMap(part -> part.sources().stream())
+                .filter(subTopology ->
+                        !placesKeys || subTopology.nodes().stream().anyMatch(Validation::isProcessorWithStore))
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .flatMap(source -> source.topics().stream())
                 .filter(topic -> topology.isRepartition(topic) && !topology.isInserted(topic))
                 .collect(Collectors.toSet());
-        for (SubTopology part : topology.subTopologies()) {
-            for (TopologyNode node : part.nodes()) {
+        for (SubTopology subTopology : topology.subTopologies()) {
+            for (TopologyNode node : subTopology.nodes()) {
                 if (node instanceof SinkNode sink && sink.partitioner() == null && affected.contains(sink.topic())) {
                     throw new StartFailure("The stores behind " + sink.topic() + " may rely on partitioner.class or"
                             + " partitioner.ignore.keys, which would not apply to that topic. Repartition with"
@@ -104,7 +105,7 @@ final class Validation {
 
     private static Stream<String> repartitionsBefore(ProcessorTopology topology, String store) {
         List<TopologyNode> writers = topology.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .filter(node -> node instanceof ProcessorNode user && user.mayWrite(List.of(store)))
                 .toList();
         return new Upstream(topology)

@@ -84,10 +84,10 @@ public final class AppQueries {
         if (shared != null) {
             return new GlobalStoreOwner(shared);
         }
-        for (SubTopology part : threads.topology().subTopologies()) {
-            if (part.stores().stream().anyMatch(store -> store.name().equals(name))) {
+        for (SubTopology subTopology : threads.topology().subTopologies()) {
+            if (subTopology.stores().stream().anyMatch(store -> store.name().equals(name))) {
                 return new TaskStoreOwner(
-                        threads, name, part.id(), ready.partitions().getOrDefault(part.id(), 0));
+                        threads, name, subTopology.id(), ready.partitions().getOrDefault(subTopology.id(), 0));
             }
         }
         throw new IllegalArgumentException("There is no store " + name);

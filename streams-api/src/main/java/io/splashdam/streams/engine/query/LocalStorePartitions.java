@@ -41,7 +41,7 @@ final class LocalStorePartitions {
         this.values = values;
         this.spec = app.topology().storeSpec(store).orElseThrow();
         this.subTopology = app.topology().subTopologies().stream()
-                .filter(part -> part.stores().contains(spec))
+                .filter(subTopology -> subTopology.stores().contains(spec))
                 .mapToInt(SubTopology::id)
                 .findFirst()
                 .orElse(-1);

@@ -13,9 +13,9 @@ public record StoreSources(ProcessorTopology topology) {
     /** Returns the source topics of the sub-topology that has a store. Empty if there is no such store. */
     public List<String> sourceTopicsForStore(String store) {
         return Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
-                .filter(part ->
-                        part.stores().stream().anyMatch(spec -> spec.name().equals(store)))
-                .flatMap(part -> part.sources().stream())
+                .filter(subTopology -> subTopology.stores().stream()
+                        .anyMatch(spec -> spec.name().equals(store)))
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .flatMap(source -> source.topics().stream())
                 .toList();
     }

@@ -121,7 +121,7 @@ public final class StartOffsets {
 
     private void countDeleted(TopicPartition partition, long from, long to) {
         topology.subTopologies().stream()
-                .flatMap(part -> part.sources().stream())
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .filter(source -> source.topics().stream()
                         .anyMatch(topic -> config.exchange()
                                 .topic(topology, config.applicationId(), topic)
@@ -169,7 +169,7 @@ public final class StartOffsets {
     /** Returns the offset reset policy of a topic. Repartition topics are read from their beginning. */
     private OffsetReset reset(String topic) {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.sources().stream())
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .filter(source -> source.topics().contains(topic))
                 .map(source -> source.reset() != null ? source.reset() : config.offsetReset())
                 .findFirst()
@@ -196,12 +196,12 @@ public final class StartOffsets {
      * Checks the same for a task that was assigned to a group member: its stores contain data, but the group has no
      * committed offset of any of its topics.
      */
-    void checkCommitted(Set<String> topics, SubTopology part, StateStores stores) {
+    void checkCommitted(Set<String> topics, SubTopology subTopology, StateStores stores) {
         if (config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE
                 && logClient.latestCommittedOffsets(config.applicationId()).keySet().stream()
                         .noneMatch(partition -> topics.contains(partition.topic())
-                                || part.receivedTopics().contains(partition.topic()))
-                && !TaskStores.logged(part).isEmpty()
+                                || subTopology.receivedTopics().contains(partition.topic()))
+                && !TaskStores.logged(subTopology).isEmpty()
                 && !stores.isEmpty()
                 && topics.stream().noneMatch(logClient::isCreatedAgain)) {
             throw unknown(topics);

@@ -173,7 +173,7 @@ public final class StateUpdater implements AutoCloseable {
 
     private void run() {
         try {
-            layout.tasks().stream().map(layout::part).distinct().forEach(taskStores::createChangelogs);
+            layout.tasks().stream().map(layout::subTopology).distinct().forEach(taskStores::createChangelogs);
             while (!isClosing()) {
                 long waitMs = step();
                 if (waitMs > 0) {
@@ -232,7 +232,7 @@ public final class StateUpdater implements AutoCloseable {
             StateStores stores;
             try {
                 stores = taskStores.open(
-                        layout.part(task),
+                        layout.subTopology(task),
                         task.partition(),
                         taskStores.cacheSize(layout.stateful().size()));
             } catch (RuntimeException e) {
@@ -318,7 +318,7 @@ public final class StateUpdater implements AutoCloseable {
         Map<TaskId, List<TopicPartition>> changelogs = new HashMap<>();
         Set<TopicPartition> all = new HashSet<>();
         for (TaskId task : tasks) {
-            List<TopicPartition> of = layout.part(task).stores().stream()
+            List<TopicPartition> of = layout.subTopology(task).stores().stream()
                     .filter(StoreSpec::hasOwnChangelog)
                     .map(store -> new TopicPartition(config.changelogTopic(store), task.partition()))
                     .toList();
@@ -354,20 +354,20 @@ public final class StateUpdater implements AutoCloseable {
             throw new IllegalStateException("Expected the stores of " + task + " to be here, but they are not");
         }
         of.closeReaders();
-        SubTopology part = layout.part(task);
+        SubTopology subTopology = layout.subTopology(task);
         StateStores stores = of.stores();
         long beginMs = clock.millis();
         long replayed = 0;
         if (stores != null) {
             try {
                 replayed = taskStores.restore(
-                        part, task.partition(), stores, clock.millis(), () -> committed, () -> !isToRun(task));
+                        subTopology, task.partition(), stores, clock.millis(), () -> committed, () -> !isToRun(task));
             } catch (SuspendableRestore.Suspended e) {
                 opener.onRestoreSuspended(task, e.store, e.records);
                 return;
             }
             if (committed.isEmpty()) {
-                startOffsets.checkCommitted(layout.topics(), part, stores);
+                startOffsets.checkCommitted(layout.topics(), subTopology, stores);
             }
         }
         RestoredTask restored = new RestoredTask(
@@ -390,7 +390,7 @@ public final class StateUpdater implements AutoCloseable {
             StateStores stores = of == null ? null : of.stores();
             if (of != null && stores != null) {
                 opener.followed().samplePosition(task, layout.inputs(task), logClient, config);
-                for (String store : TaskStores.logged(layout.part(task))) {
+                for (String store : TaskStores.logged(layout.subTopology(task))) {
                     updateStandbys(task, store, of, stores);
                 }
             }

@@ -66,9 +66,9 @@ public final class TaskStores {
         return config.cache().share(Math.max(1, statefulTasks), MIN_TASK_CACHE_BYTES);
     }
 
-    public void createChangelogs(SubTopology part) {
-        int tasks = taskPlan.partitions().getOrDefault(part.id(), 0);
-        part.stores().stream().filter(StoreSpec::hasOwnChangelog).forEach(store -> {
+    public void createChangelogs(SubTopology subTopology) {
+        int tasks = taskPlan.partitions().getOrDefault(subTopology.id(), 0);
+        subTopology.stores().stream().filter(StoreSpec::hasOwnChangelog).forEach(store -> {
             String topic = config.changelogTopic(store);
             Map<String, String> topicConfig =
                     ChangelogSettings.of(store, config.additionalWindowRetentionMs(), opener.changelogSettings());
@@ -81,7 +81,7 @@ public final class TaskStores {
             int present = logClient.partitionCount(topic);
             // The store of calls has no keys, and another sub-topology may have had its name.
             boolean isOfCalls = CallStore.hasName(store.name());
-            if (isOfCalls ? present < tasks : present != tasks && mayGrow(part, tasks, present)) {
+            if (isOfCalls ? present < tasks : present != tasks && mayGrow(subTopology, tasks, present)) {
                 logClient.growTopic(topic, tasks);
             } else if (present != tasks && !isOfCalls && !hasSparePartitions(topic, tasks, present)) {
                 throw new TaskCountChange(present, tasks, true).failure(store.name());
@@ -97,41 +97,42 @@ public final class TaskStores {
     }
 
     /** A changelog is larger than the plan if another instance has noticed the new partitions of a source first. */
-    private boolean mayGrow(SubTopology part, int tasks, int present) {
-        return part.storesByKey().isEmpty()
+    private boolean mayGrow(SubTopology subTopology, int tasks, int present) {
+        return subTopology.storesByKey().isEmpty()
                 && (present < tasks
-                        || part.sources().stream()
+                        || subTopology.sources().stream()
                                 .flatMap(source -> source.topics().stream())
                                 .anyMatch(topic -> logClient.partitionCount(topic) >= present));
     }
 
     /** Opens the existing stores of a task. Returns null if the sub-topology has no stores. */
-    public @Nullable StateStores open(SubTopology part, int partition, CacheSize cache) {
-        return open(part, partition, cache, databases(part, List.of(partition)));
+    public @Nullable StateStores open(SubTopology subTopology, int partition, CacheSize cache) {
+        return open(subTopology, partition, cache, databases(subTopology, List.of(partition)));
     }
 
     /** Returns an object that opens the databases of several tasks in parallel. */
-    public ParallelDatabases databases(SubTopology part, List<Integer> partitions) {
+    public ParallelDatabases databases(SubTopology subTopology, List<Integer> partitions) {
         return new ParallelDatabases(
                 opener,
                 partitions.stream()
-                        .map(partition -> new TaskId(part.id(), partition))
+                        .map(partition -> new TaskId(subTopology.id(), partition))
                         .toList());
     }
 
     /** Opens the stores of one of several tasks, like {@link #open(SubTopology, int, CacheSize)}. */
-    public @Nullable StateStores open(SubTopology part, int partition, CacheSize cache, ParallelDatabases databases) {
-        if (part.stores().isEmpty()) {
+    public @Nullable StateStores open(
+            SubTopology subTopology, int partition, CacheSize cache, ParallelDatabases databases) {
+        if (subTopology.stores().isEmpty()) {
             return null;
         }
-        TaskId task = new TaskId(part.id(), partition);
+        TaskId task = new TaskId(subTopology.id(), partition);
         boolean isWiped = config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE && !opener.isTemporary();
         StoreEnvironment environment = environment(
                 config.applicationId(),
                 task,
                 config.serdes(),
                 config.metrics(),
-                store -> part.stores().stream()
+                store -> subTopology.stores().stream()
                         .filter(spec -> spec.name().equals(store))
                         .map(config::changelogTopic)
                         .findFirst()
@@ -139,7 +140,7 @@ public final class TaskStores {
                 opener,
                 isWiped ? StoreEnvironment.Recovery.WIPE : StoreEnvironment.Recovery.REPLAY);
         StateStores stores = TaskBackends.open(
-                part.stores(),
+                subTopology.stores(),
                 environment,
                 specs -> databases.open(task, specs),
                 specs -> opener.heap().open(task, specs),
@@ -180,15 +181,15 @@ public final class TaskStores {
      * @throws SuspendableRestore.Suspended if {@code shouldSuspend} has returned true
      */
     public long restore(
-            SubTopology part,
+            SubTopology subTopology,
             int partition,
             StateStores opened,
             long nowMs,
             Supplier<Map<TopicPartition, Long>> committed,
             BooleanSupplier shouldSuspend) {
-        TaskId task = new TaskId(part.id(), partition);
+        TaskId task = new TaskId(subTopology.id(), partition);
         long replayed = 0;
-        for (String store : logged(part)) {
+        for (String store : logged(subTopology)) {
             try (ChangelogReader changelog = reader(opened.store(store).spec(), partition, committed)) {
                 RestoreProgress progress =
                         new SuspendableRestore(store, opener.onRestoreStart(task, store), shouldSuspend);
@@ -229,8 +230,8 @@ public final class TaskStores {
                 .sum();
     }
 
-    static List<String> logged(SubTopology part) {
-        return part.stores().stream()
+    static List<String> logged(SubTopology subTopology) {
+        return subTopology.stores().stream()
                 .filter(StoreSpec::isLogged)
                 .map(StoreSpec::name)
                 .toList();

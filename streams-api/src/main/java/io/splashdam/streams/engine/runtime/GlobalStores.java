@@ -139,10 +139,10 @@ public final class GlobalStores implements AutoCloseable {
      */
     public synchronized Map<TopicPartition, Long> open(long nowMs) {
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
-        for (SubTopology part : topology.globals()) {
-            String topic = part.sources().get(0).topics().get(0);
-            int partitions = partitions(part);
-            FilledStore store = open(part, logClient.topicId(topic) + contents(part), nowMs);
+        for (SubTopology subTopology : topology.globals()) {
+            String topic = subTopology.sources().get(0).topics().get(0);
+            int partitions = partitions(subTopology);
+            FilledStore store = open(subTopology, logClient.topicId(topic) + contents(subTopology), nowMs);
             byTopic.put(topic, store);
             offsets.putAll(offsets(store, topic, partitions, nowMs));
             // From now on the store is read, and must not be discarded.
@@ -169,39 +169,40 @@ public final class GlobalStores implements AutoCloseable {
      * Returns a text that changes with the name and the schemas of a store, so that it is then filled from its topic
      * again. A store with a new name is empty, but finds the offsets of the previous one.
      */
-    private String contents(SubTopology part) {
-        StoreSerdes chosen = topology.storeSerdes(part.stores().get(0).name());
+    private String contents(SubTopology subTopology) {
+        StoreSerdes chosen = topology.storeSerdes(subTopology.stores().get(0).name());
         return Stream.of(
                         chosen.key() != null ? chosen.key() : serdes.key(),
                         chosen.value() != null ? chosen.value() : serdes.value())
                 .flatMap(serde -> Stream.ofNullable(RegistrySerde.of(serde)))
                 .map(serde -> " " + UUID.nameUUIDFromBytes(serde.storedSchema().getBytes(StandardCharsets.UTF_8)))
-                .collect(Collectors.joining("", " " + part.stores().get(0).storedName(), ""));
+                .collect(
+                        Collectors.joining("", " " + subTopology.stores().get(0).storedName(), ""));
     }
 
-    private int partitions(SubTopology part) {
-        return partitions(topology, part, logClient);
+    private int partitions(SubTopology subTopology) {
+        return partitions(topology, subTopology, logClient);
     }
 
     /** Returns the number of partitions that fill a global store, or throws a {@link StartFailure} if its topic is missing. */
-    public static int partitions(ProcessorTopology topology, SubTopology part, LogClient logClient) {
-        String topic = part.sources().get(0).topics().get(0);
+    public static int partitions(ProcessorTopology topology, SubTopology subTopology, LogClient logClient) {
+        String topic = subTopology.sources().get(0).topics().get(0);
         int partitions = logClient.partitionCount(topic);
         if (partitions < 0) {
             throw new StartFailure("Topic " + topic + ", which fills the global store "
-                    + topology.storeLabel(part.stores().get(0).name())
+                    + topology.storeLabel(subTopology.stores().get(0).name())
                     + ", does not exist; create it before the application starts, or set create.missing.topics=true");
         }
         return partitions;
     }
 
-    private FilledStore open(SubTopology part, String topicId, long nowMs) {
-        StoreSpec spec = part.stores().get(0);
+    private FilledStore open(SubTopology subTopology, String topicId, long nowMs) {
+        StoreSpec spec = subTopology.stores().get(0);
         String positions = spec.name().equals("positions") ? "offsets" : "positions";
         List<StoreSpec> specs = List.of(
                 spec,
                 new StoreSpec(positions, ValueLayout.PLAIN, false).withType(new StoreType.Companion(spec.name())));
-        TaskId id = new TaskId(part.id(), 0);
+        TaskId id = new TaskId(subTopology.id(), 0);
         StoreEnvironment ofStore = TaskStores.environment(
                 applicationId,
                 id,
@@ -237,7 +238,7 @@ public final class GlobalStores implements AutoCloseable {
                     nowMs,
                     new TimeSlice(),
                     TaskOrder.none());
-            Task task = new TaskBuilder(topology, part, 0, environment).build(stores);
+            Task task = new TaskBuilder(topology, subTopology, 0, environment).build(stores);
             return new FilledStore(task, stores, spec.name(), positions, topicId);
         } catch (RuntimeException e) {
             stores.close();
@@ -368,7 +369,7 @@ public final class GlobalStores implements AutoCloseable {
     /** Returns the store with this name, or null if there is none. May be called by any thread. */
     public @Nullable SharedStore store(String name) {
         boolean isThere = topology.globals().stream()
-                .anyMatch(part -> part.stores().get(0).name().equals(name));
+                .anyMatch(subTopology -> subTopology.stores().get(0).name().equals(name));
         return isThere ? new SharedGlobalStore(this, name) : null;
     }
 

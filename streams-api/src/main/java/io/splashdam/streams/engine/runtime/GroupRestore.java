@@ -31,42 +31,44 @@ record GroupRestore(
     /** Returns the tasks, upstream tasks first. The parameters are those of {@link TaskEngine#start(List, IntPredicate)}. */
     List<Task> build(List<SubTopology> group, IntPredicate isAssigned, long nowMs) {
         long statefulTasks = group.stream()
-                .filter(part -> !part.stores().isEmpty())
-                .mapToLong(part -> partitions(part, isAssigned).count())
+                .filter(subTopology -> !subTopology.stores().isEmpty())
+                .mapToLong(subTopology -> partitions(subTopology, isAssigned).count())
                 .sum();
         CacheSize cache = taskStores.cacheSize(statefulTasks);
         registry.addLocalPartitions(group);
         for (int i = group.size() - 1; i >= 0; i--) {
-            SubTopology part = group.get(i);
-            taskStores.createChangelogs(part);
-            List<Integer> assigned = partitions(part, isAssigned).boxed().toList();
-            try (ParallelDatabases databases = taskStores.databases(part, assigned)) {
+            SubTopology subTopology = group.get(i);
+            taskStores.createChangelogs(subTopology);
+            List<Integer> assigned = partitions(subTopology, isAssigned).boxed().toList();
+            try (ParallelDatabases databases = taskStores.databases(subTopology, assigned)) {
                 for (int partition : assigned) {
-                    buildRestored(part, partition, taskStores.open(part, partition, cache, databases), nowMs);
+                    buildRestored(
+                            subTopology, partition, taskStores.open(subTopology, partition, cache, databases), nowMs);
                 }
             }
         }
         List<Task> upstreamFirst = new ArrayList<>();
-        for (SubTopology part : group) {
-            partitions(part, isAssigned)
-                    .forEach(partition -> upstreamFirst.add(registry.task(new TaskId(part.id(), partition))));
+        for (SubTopology subTopology : group) {
+            partitions(subTopology, isAssigned)
+                    .forEach(partition -> upstreamFirst.add(registry.task(new TaskId(subTopology.id(), partition))));
         }
         return upstreamFirst;
     }
 
-    private IntStream partitions(SubTopology part, IntPredicate isAssigned) {
-        return IntStream.range(0, taskPlan.partitions().getOrDefault(part.id(), 0))
+    private IntStream partitions(SubTopology subTopology, IntPredicate isAssigned) {
+        return IntStream.range(0, taskPlan.partitions().getOrDefault(subTopology.id(), 0))
                 .filter(isAssigned);
     }
 
-    private void buildRestored(SubTopology part, int partition, @Nullable StateStores opened, long nowMs) {
+    private void buildRestored(SubTopology subTopology, int partition, @Nullable StateStores opened, long nowMs) {
         try {
             if (opened != null) {
-                storeFlush.onChanged(taskStores.restore(part, partition, opened, nowMs, committedOffsets, () -> false));
+                storeFlush.onChanged(
+                        taskStores.restore(subTopology, partition, opened, nowMs, committedOffsets, () -> false));
             }
-            registry.build(part, partition, opened, nowMs);
+            registry.build(subTopology, partition, opened, nowMs);
         } catch (RuntimeException e) {
-            if (opened != null && !registry.has(new TaskId(part.id(), partition))) {
+            if (opened != null && !registry.has(new TaskId(subTopology.id(), partition))) {
                 opened.close();
             }
             throw e;

@@ -29,12 +29,12 @@ final class ReceivedInputs {
     private Map<TopicPartition, Long> sent = Map.of();
     private Map<TopicPartition, Long> ends = Map.of();
 
-    ReceivedInputs(Task task, SubTopology part, EngineConfig config, LogClient logClient) {
+    ReceivedInputs(Task task, SubTopology subTopology, EngineConfig config, LogClient logClient) {
         this.task = task;
-        this.topics = part.receivedTopics();
+        this.topics = subTopology.receivedTopics();
         this.group = config.applicationId();
         this.logClient = logClient;
-        this.exchanges = ownPartitions(part.sources().stream()
+        this.exchanges = ownPartitions(subTopology.sources().stream()
                 .filter(source -> source.route() instanceof KeyRoute.Received
                         && config.exchange().hasTopics())
                 .map(source -> ExchangeMode.physical(group, source.topics().get(0))));

@@ -62,7 +62,7 @@ final class StoreFiller implements AutoCloseable {
         for (Fills.Fill fill : fills.steps()) {
             for (Task task : registry.tasks()) {
                 String key = fill.key(task.id().partition());
-                if (task.id().subtopology() == fill.step().part().id() && fills.isOpen(key)) {
+                if (task.id().subtopology() == fill.step().subTopology().id() && fills.isOpen(key)) {
                     passes.add(new Pass(fill, task, key));
                 }
             }

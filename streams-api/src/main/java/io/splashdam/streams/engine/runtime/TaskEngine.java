@@ -171,11 +171,11 @@ public final class TaskEngine implements AutoCloseable {
     }
 
     /** Adds a restored task and starts it. The engine closes its stores, also after a failure. */
-    public void add(SubTopology part, RestoredTask restored) {
+    public void add(SubTopology subTopology, RestoredTask restored) {
         StateStores opened = restored.stores();
         try {
             committer.finishCommit();
-            registry.build(part, restored.id().partition(), opened, taskExecutor.nowMs());
+            registry.build(subTopology, restored.id().partition(), opened, taskExecutor.nowMs());
         } finally {
             if (opened != null && !registry.has(restored.id())) {
                 opened.close();

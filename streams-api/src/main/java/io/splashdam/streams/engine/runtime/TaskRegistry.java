@@ -117,8 +117,8 @@ final class TaskRegistry {
         if (config.exchange() != ExchangeMode.LOCAL) {
             return;
         }
-        for (SubTopology part : group) {
-            for (SourceNode source : part.sources()) {
+        for (SubTopology subTopology : group) {
+            for (SourceNode source : subTopology.sources()) {
                 source.topics().stream()
                         .filter(topology::isRepartition)
                         .forEach(topic -> localPartitions.add(
@@ -131,7 +131,7 @@ final class TaskRegistry {
     }
 
     /** Builds a task. {@code opened} contains its restored stores, or is null if the task has none. */
-    void build(SubTopology part, int partition, @Nullable StateStores opened, long nowMs) {
+    void build(SubTopology subTopology, int partition, @Nullable StateStores opened, long nowMs) {
         TaskBuilder.Environment environment = new TaskBuilder.Environment(
                 config.applicationId(),
                 outputs,
@@ -148,23 +148,25 @@ final class TaskRegistry {
                 this::hashedPartitions,
                 store -> topology.changelogTopic(config.applicationId(), store),
                 stores::shared,
-                () -> stores.directory(new TaskId(part.id(), partition)).toFile(),
+                () -> stores.directory(new TaskId(subTopology.id(), partition)).toFile(),
                 nowMs,
                 timeSlice,
                 new TaskOrder(
                         order(),
-                        waiting(part),
-                        order().isOrdered(part.id()) ? context::isFuture : any -> false,
+                        waiting(subTopology),
+                        order().isOrdered(subTopology.id()) ? context::isFuture : any -> false,
                         context::latestSnapshot));
-        Task task = new TaskBuilder(topology, part, partition, environment).build(opened);
+        Task task = new TaskBuilder(topology, subTopology, partition, environment).build(opened);
         tasks.put(task.id(), task);
-        metrics.add(task, part, this::logTopic);
+        metrics.add(task, subTopology, this::logTopic);
 
-        part.sources().forEach(source -> source.topics().forEach(topic -> connect(task, part, source, topic)));
-        if (!part.receivedTopics().isEmpty()) {
-            var received = new ReceivedInputs(task, part, config, logClient);
+        subTopology
+                .sources()
+                .forEach(source -> source.topics().forEach(topic -> connect(task, subTopology, source, topic)));
+        if (!subTopology.receivedTopics().isEmpty()) {
+            var received = new ReceivedInputs(task, subTopology, config, logClient);
             received.inheritTimes();
-            task.position().setReceived(part.receivedTopics(), received::reachedOffsets);
+            task.position().setReceived(subTopology.receivedTopics(), received::reachedOffsets);
         }
     }
 
@@ -174,10 +176,10 @@ final class TaskRegistry {
     }
 
     /** Tasks that exchange records in memory share their waiting records. */
-    private WaitingRecords waiting(SubTopology part) {
+    private WaitingRecords waiting(SubTopology subTopology) {
         boolean isTransactional = config.guarantee() == ProcessingGuarantee.EXACTLY_ONCE;
         return taskPlan.groups().stream()
-                .filter(group -> group.stream().anyMatch(each -> each.id() == part.id()) && isExchanging(group))
+                .filter(group -> group.stream().anyMatch(each -> each.id() == subTopology.id()) && isExchanging(group))
                 .findFirst()
                 .map(group -> waiting.computeIfAbsent(group, any -> new WaitingRecords(isTransactional)))
                 .orElseGet(() -> new WaitingRecords(isTransactional));
@@ -185,19 +187,19 @@ final class TaskRegistry {
 
     private boolean isExchanging(List<SubTopology> group) {
         return group.stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .anyMatch(sink -> localPartitions.of(sink.topic()) != null);
     }
 
     /** Connects a task to its partition of a topic. A topic may have fewer partitions than another one of the task. */
-    private void connect(Task task, SubTopology part, SourceNode source, String topic) {
+    private void connect(Task task, SubTopology subTopology, SourceNode source, String topic) {
         int partition = task.id().partition();
         List<LocalPartition> local = localPartitions.of(topic);
         if (local != null && partition < local.size()) {
             local.get(partition).setReader(task.source(topic));
             downstreamTimes.add(
                     task,
-                    part,
+                    subTopology,
                     topic,
                     ExchangeMode.physical(config.applicationId(), topic),
                     times -> task.resume(task.source(topic), times));
@@ -207,15 +209,15 @@ final class TaskRegistry {
             InputOrder order = new InputOrder(
                     topic,
                     read,
-                    kind(part, source, topic),
-                    taskPlan.order().isOrdered(part.id()),
+                    kind(subTopology, source, topic),
+                    taskPlan.order().isOrdered(subTopology.id()),
                     taskPlan.awaitedWriters(topic),
                     taskPlan.claimant(topic, partition),
-                    order().inputWait(part.id(), source, topic),
+                    order().inputWait(subTopology.id(), source, topic),
                     source.timestampExtractor() != null,
                     order().applicationNumber(),
-                    order().level(part.id()),
-                    order().watermarkBoundMs(part.id()));
+                    order().level(subTopology.id()),
+                    order().watermarkBoundMs(subTopology.id()));
             RecordQueue queue = new RecordQueue(task, order, context, source.watermarks());
             queues.put(read, queue);
             queue.clock().connect(task.clock(), source.name(), order());
@@ -223,30 +225,30 @@ final class TaskRegistry {
     }
 
     /** Gives tasks a clock if their time depends on watermarks or on holds. */
-    void setClock(ConnectedTasks group, Map<Task, SubTopology> parts) {
-        if (parts.values().stream().anyMatch(part -> order().isTimed(part.id()))) {
+    void setClock(ConnectedTasks group, Map<Task, SubTopology> subTopologies) {
+        if (subTopologies.values().stream().anyMatch(subTopology -> order().isTimed(subTopology.id()))) {
             GroupClock clock = new GroupClock(
-                    parts,
+                    subTopologies,
                     group.queues().stream().map(RecordQueue::clock).toList(),
                     order(),
                     this::logTopic,
                     context.mayWait(),
                     localPartitions::drain);
-            parts.values().stream()
-                    .flatMap(part -> part.sinks().stream())
+            subTopologies.values().stream()
+                    .flatMap(subTopology -> subTopology.sinks().stream())
                     .map(SinkNode::topic)
                     .distinct()
                     .filter(topic -> localPartitions.of(topic) != null)
-                    .forEach(topic -> clock.connect(topic, parts, order().before(topic)));
+                    .forEach(topic -> clock.connect(topic, subTopologies, order().before(topic)));
             group.setClock(clock);
         }
     }
 
-    private InputOrder.Kind kind(SubTopology part, SourceNode source, String topic) {
+    private InputOrder.Kind kind(SubTopology subTopology, SourceNode source, String topic) {
         if (topology.isRepartition(topic)) {
             return config.exchange() == ExchangeMode.PACKED ? InputOrder.Kind.PACKED : InputOrder.Kind.REPARTITION;
         }
-        return topology.isReadAsTable(part, source) ? InputOrder.Kind.TABLE : InputOrder.Kind.STREAM;
+        return topology.isReadAsTable(subTopology, source) ? InputOrder.Kind.TABLE : InputOrder.Kind.STREAM;
     }
 
     /** New partitions lead to a new plan, and so to a new engine. */
@@ -316,15 +318,15 @@ final class TaskRegistry {
         List<Map<Task, SubTopology>> all = new ArrayList<>();
         for (List<SubTopology> group : taskPlan.groups()) {
             Map<Task, SubTopology> ofGroup = new LinkedHashMap<>();
-            for (SubTopology part : group) {
+            for (SubTopology subTopology : group) {
                 ordered.stream()
-                        .filter(task -> task.id().subtopology() == part.id())
-                        .forEach(task -> ofGroup.put(task, part));
+                        .filter(task -> task.id().subtopology() == subTopology.id())
+                        .forEach(task -> ofGroup.put(task, subTopology));
             }
             if (isExchanging(group)) {
                 all.add(ofGroup);
             } else {
-                ofGroup.forEach((task, part) -> all.add(Map.of(task, part)));
+                ofGroup.forEach((task, subTopology) -> all.add(Map.of(task, subTopology)));
             }
         }
         return all;

@@ -23,7 +23,7 @@ record MemberSettingsParser(StreamsConfig config, PlugIns plugIns) {
             return GroupProtocol.CLASSIC;
         }
         if (topology.subTopologies().stream()
-                .flatMap(part -> part.sources().stream())
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .anyMatch(source -> source.pattern() != null)) {
             throw new UnsupportedOperationException(
                     "group.protocol=streams cannot read topics by a pattern. Set group.protocol=classic, or name the topics.");

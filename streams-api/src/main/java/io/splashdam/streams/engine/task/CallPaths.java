@@ -30,7 +30,7 @@ final class CallPaths {
 
     CallPaths(ProcessorTopology topology) {
         List<TopologyNode> all = topology.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .toList();
         new Upstream(topology)
                 .of(all.stream().filter(CallStore::isCall).toList())

@@ -30,13 +30,13 @@ final class DelayedStores {
     }
 
     /** Returns the names of the delayed stores. */
-    Set<String> of(SubTopology part) {
+    Set<String> of(SubTopology subTopology) {
         Function<String, Stream<String>> children =
-                node -> part.childrenOf(node).stream().map(TopologyNode::name);
+                node -> subTopology.childrenOf(node).stream().map(TopologyNode::name);
         Set<String> behind =
                 Reachable.from(holdingNodes.stream().flatMap(children).toList(), children);
         Set<String> delayed = new HashSet<>();
-        for (TopologyNode node : part.nodes()) {
+        for (TopologyNode node : subTopology.nodes()) {
             if (node instanceof ProcessorNode processor && behind.contains(node.name())) {
                 for (String store : processor.stores()) {
                     if (tableWriters.getOrDefault(store, Set.of(node.name())).contains(node.name())) {

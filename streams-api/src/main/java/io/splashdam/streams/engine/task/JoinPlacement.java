@@ -46,7 +46,8 @@ public final class JoinPlacement {
         this.topology = topology;
         this.serdes = serdes;
         this.partitions = hashedPartitions;
-        topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
+        topology.subTopologies()
+                .forEach(subTopology -> subTopology.nodes().forEach(node -> nodes.put(node.name(), node)));
         this.meetingWindows = topicsMeetingWindows();
     }
 
@@ -72,7 +73,7 @@ public final class JoinPlacement {
                 return null;
             });
         }
-        topology.subTopologies().forEach(part -> expectNoStore(part, sink.topic()));
+        topology.subTopologies().forEach(subTopology -> expectNoStore(subTopology, sink.topic()));
         return sink.withPartitioner(new KeyPrefixPartitioner(windowBytes));
     }
 
@@ -100,7 +101,7 @@ public final class JoinPlacement {
 
     Stream<SinkNode> sinksOf(String topic) {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .filter(sink -> sink.topic().equals(topic));
     }
 
@@ -146,10 +147,10 @@ public final class JoinPlacement {
         }
     }
 
-    private void expectNoStore(SubTopology part, String topic) {
-        for (TopologyNode node : part.nodes()) {
+    private void expectNoStore(SubTopology subTopology, String topic) {
+        for (TopologyNode node : subTopology.nodes()) {
             if (node instanceof ProcessorNode processor
-                    && processor.mayWrite(part.storesByKey())
+                    && processor.mayWrite(subTopology.storesByKey())
                     && Reachable.from(node.parents(), this::parentsOf).stream()
                             .flatMap(this::topicsOf)
                             .anyMatch(topic::equals)) {

@@ -148,8 +148,8 @@ final class KeyChecks {
     }
 
     /** Returns the keys of a source whose topic is the changelog of a table, if the table may write other bytes. */
-    Optional<InputKeys> restoredKeys(SubTopology part, String node) {
-        for (StoreSpec store : part.stores()) {
+    Optional<InputKeys> restoredKeys(SubTopology subTopology, String node) {
+        for (StoreSpec store : subTopology.stores()) {
             String topic = store.sourceTopic();
             if (topic != null
                     && placement.node(node) instanceof SourceNode source

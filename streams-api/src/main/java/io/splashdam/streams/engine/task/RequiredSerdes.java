@@ -27,14 +27,14 @@ public final class RequiredSerdes {
     public static void check(ProcessorTopology topology, DefaultSerdes serdes, boolean omitsValues) {
         List<SubTopology> all = new ArrayList<>(topology.subTopologies());
         all.addAll(topology.globals());
-        for (SubTopology part : all) {
-            for (SourceNode source : part.sources()) {
+        for (SubTopology subTopology : all) {
+            for (SourceNode source : subTopology.sources()) {
                 serdes.key(user(topology, source.name()), source.keySerde());
                 if (!omitsValues || !source.topics().stream().allMatch(topic -> isValueless(topology, topic))) {
                     serdes.value(user(topology, source.name()), source.valueSerde());
                 }
             }
-            for (StoreSpec store : part.stores()) {
+            for (StoreSpec store : subTopology.stores()) {
                 if (CallStore.hasName(store.name())) {
                     continue;
                 }
@@ -43,7 +43,7 @@ public final class RequiredSerdes {
                         topology.storeSerdes(store.name()).key()));
                 if (keys != null
                         && keys.storedSchema().isEmpty()
-                        && part.storesByKey().contains(store.name())) {
+                        && subTopology.storesByKey().contains(store.name())) {
                     throw new TopologyException(
                             "store " + topology.storeLabel(store.name()) + " has keys without a fixed"
                                     + " schema, so a new schema of their producer would hide its entries; pass a class or a schema to SchemaSerdes");
@@ -52,7 +52,7 @@ public final class RequiredSerdes {
                         "store " + topology.storeLabel(store.name()),
                         topology.storeSerdes(store.name()).value());
             }
-            for (SinkNode sink : part.sinks()) {
+            for (SinkNode sink : subTopology.sinks()) {
                 serdes.key(user(topology, sink.name()), sink.keySerde());
                 if (!omitsValues || !isValueless(topology, sink.topic())) {
                     serdes.value(user(topology, sink.name()), sink.valueSerde());
@@ -71,11 +71,12 @@ public final class RequiredSerdes {
         if (!topology.isRepartition(topic)) {
             return false;
         }
-        for (SubTopology part : topology.subTopologies()) {
-            for (SourceNode source : part.sources()) {
+        for (SubTopology subTopology : topology.subTopologies()) {
+            for (SourceNode source : subTopology.sources()) {
                 if (source.topics().contains(topic)
                         && (source.route() instanceof KeyRoute.Received
-                                || !part.childrenOf(source.name()).stream().allMatch(RequiredSerdes::ignoresValues))) {
+                                || !subTopology.childrenOf(source.name()).stream()
+                                        .allMatch(RequiredSerdes::ignoresValues))) {
                     return false;
                 }
             }

@@ -22,7 +22,7 @@ import org.apache.kafka.common.serialization.Serde;
 /** Builds the sinks of one task for its {@link TaskBuilder}. Owned by the thread that runs the task. */
 final class SinkBuilder {
     private final ProcessorTopology topology;
-    private final SubTopology part;
+    private final SubTopology subTopology;
     private final int partition;
     private final TaskBuilder.Environment environment;
     private final TaskContext context;
@@ -34,20 +34,20 @@ final class SinkBuilder {
 
     SinkBuilder(
             ProcessorTopology topology,
-            SubTopology part,
+            SubTopology subTopology,
             int partition,
             TaskBuilder.Environment environment,
             TaskContext context,
             JoinPlacement placement) {
         this.topology = topology;
-        this.part = part;
+        this.subTopology = subTopology;
         this.partition = partition;
         this.environment = environment;
         this.context = context;
         this.placement = placement;
         this.formats = new RecordFormats(topology, environment, context);
         this.order = environment.order().plan();
-        this.stages = order.stages(part.id());
+        this.stages = order.stages(subTopology.id());
     }
 
     /** Returns the operator that writes the records of a sink node. */
@@ -68,7 +68,7 @@ final class SinkBuilder {
                 : environment.localPartitions().of(topic);
         if (local != null && order.isQueued(topic)) {
             local.forEach(each -> each.queueIn(
-                    environment.order().sequencer(), stages.of(sink.name()), order.isSequenced(part.id())));
+                    environment.order().sequencer(), stages.of(sink.name()), order.isSequenced(subTopology.id())));
         }
         SinkTarget target = local != null ? new LocalExchange(local) : output(sink);
         RecordFormat format = topology.isRepartition(topic)
@@ -83,10 +83,10 @@ final class SinkBuilder {
         if (topology.isInserted(topic)) {
             operator.carryOrigins();
         }
-        if (part.sources().get(0).route() instanceof KeyRoute.Sent sent) {
+        if (subTopology.sources().get(0).route() instanceof KeyRoute.Sent sent) {
             operator.sendTo(new KeyOwner(sent.hash(), serdes, RequiredSerdes.user(topology, sink.name())));
         }
-        if (part.nodes().stream()
+        if (subTopology.nodes().stream()
                 .anyMatch(node ->
                         OperatorKind.FOREIGN_KEY_JOIN.is(node) && sink.parents().contains(node.name()))) {
             operator.keepOrderOfNullKeys();
@@ -108,18 +108,18 @@ final class SinkBuilder {
             operator.setPositions(
                     environment.order().sequencer(),
                     stages.of(sink.name()),
-                    order.addedDepth(part.id(), topic),
+                    order.addedDepth(subTopology.id(), topic),
                     context.taskProgress.clock().of(sink.name()),
                     topology.isRepartition(topic)
                             ? PositionHeader.NO_WRITER
-                            : order.part(part.id()).writer(partition));
+                            : order.vertex(subTopology.id()).writer(partition));
             if (operator.exchange() == null) {
                 operator.passSnapshots(new PassedSnapshot(environment.order().latestSnapshot()));
             }
         } else if (order.namesWriters(topic)) {
-            var writer = order.part(part.id());
-            List<EventClock> clocks = part.sinks().stream()
-                    .filter(each -> each.topic().equals(topic) && order.isBehindHolders(part.id()))
+            var writer = order.vertex(subTopology.id());
+            List<EventClock> clocks = subTopology.sinks().stream()
+                    .filter(each -> each.topic().equals(topic) && order.isBehindHolders(subTopology.id()))
                     .map(each -> context.taskProgress.clock().of(each.name()))
                     .toList();
             operator.nameWriter(new WriterHeader(
@@ -137,7 +137,7 @@ final class SinkBuilder {
                                 .outputs()
                                 .topic(
                                         inLog,
-                                        order.part(part.id()).writer(partition),
+                                        order.vertex(subTopology.id()).writer(partition),
                                         environment.order().sequencer().timedPosition()))
                 : environment.outputs().topic(inLog);
     }

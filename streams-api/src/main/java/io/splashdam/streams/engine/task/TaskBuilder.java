@@ -59,7 +59,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds a task from its sub-topology. Each instance builds one task and is used by the thread that starts it. */
 public final class TaskBuilder {
     private final ProcessorTopology topology;
-    private final SubTopology part;
+    private final SubTopology subTopology;
     private final int partition;
     private final Environment environment;
     private final TaskContext context;
@@ -117,24 +117,24 @@ public final class TaskBuilder {
             TaskOrder order) {}
 
     /** Creates a builder for the task that runs a sub-topology for one partition. */
-    public TaskBuilder(ProcessorTopology topology, SubTopology part, int partition, Environment environment) {
+    public TaskBuilder(ProcessorTopology topology, SubTopology subTopology, int partition, Environment environment) {
         this.partition = partition;
-        this.context = new TaskContext(topology, part, partition, environment);
+        this.context = new TaskContext(topology, subTopology, partition, environment);
         this.taskProgress = context.taskProgress;
         this.meter = context.meter;
         this.policy = context.policy;
         this.topology = topology;
-        this.part = part;
+        this.subTopology = subTopology;
         this.environment = environment;
         this.order = environment.order().plan();
-        this.stages = order.stages(part.id());
+        this.stages = order.stages(subTopology.id());
         this.callPaths = new CallPaths(topology);
         this.position = new TaskPosition(partition, CallStore.generations(topology));
         JoinPlacement placement = new JoinPlacement(topology, environment.serdes(), environment.hashedPartitions());
         this.keyChecks = new KeyChecks(topology, environment, placement);
         this.formats = new RecordFormats(topology, environment, context);
-        this.sinks = new SinkBuilder(topology, part, partition, environment, context, placement);
-        this.mergedSinks = order.updates(part.id())
+        this.sinks = new SinkBuilder(topology, subTopology, partition, environment, context, placement);
+        this.mergedSinks = order.updates(subTopology.id())
                 .filter(any -> environment.isCaching() && !environment.commitsEachRecord())
                 .map(TableUpdates::mergedSinks)
                 .orElse(List.of());
@@ -151,7 +151,7 @@ public final class TaskBuilder {
         AppMeter ofApplication = environment.metrics().meter();
         if (stores != null) {
             // Stores that the engine has added for itself are left out.
-            meter.setStores(part.stores().stream()
+            meter.setStores(subTopology.stores().stream()
                     .map(spec -> stores.store(spec.name()))
                     .toList());
         }
@@ -167,7 +167,7 @@ public final class TaskBuilder {
 
     private Task build(@Nullable StateStores stores, Runnable onClosed) {
         taskProgress.wallClock(environment.nowMs());
-        if (part.isSender()) {
+        if (subTopology.isSender()) {
             taskProgress.keepTimesForReceiver();
         }
         if (stores != null
@@ -179,7 +179,7 @@ public final class TaskBuilder {
             context.places.addClock(taskProgress.clock());
         }
         Map<String, TaskInput> sources = new LinkedHashMap<>();
-        for (TopologyNode topologyNode : part.nodes()) {
+        for (TopologyNode topologyNode : subTopology.nodes()) {
             if (topologyNode instanceof SourceNode source) {
                 source.topics().forEach(topic -> sources.put(topic, source(source, topic)));
             } else if (topologyNode instanceof ProcessorNode processor) {
@@ -193,7 +193,7 @@ public final class TaskBuilder {
             }
         }
         Map<String, Outputs.TopicOutput> changelogs = new LinkedHashMap<>();
-        for (StoreSpec store : part.stores()) {
+        for (StoreSpec store : subTopology.stores()) {
             if (stores != null && CallStore.hasName(store.name())) {
                 environment.order().waiting().addStore(stores.store(store.name()));
             }
@@ -206,7 +206,7 @@ public final class TaskBuilder {
             }
         }
         Task task = new Task(
-                new TaskId(part.id(), partition),
+                new TaskId(subTopology.id(), partition),
                 position,
                 sources,
                 this::sourceLike,
@@ -219,7 +219,7 @@ public final class TaskBuilder {
                 context.punctuations,
                 meter,
                 environment.order(),
-                new TaskFill(context, part, stores),
+                new TaskFill(context, subTopology, stores),
                 onClosed);
         task.setMerges(List.copyOf(merges.values()));
         if (stores != null) {
@@ -243,7 +243,7 @@ public final class TaskBuilder {
     }
 
     private void setPositions(Task task, StateStores stores) {
-        Set<String> delayed = context.delayedStores.of(part);
+        Set<String> delayed = context.delayedStores.of(subTopology);
         for (RawStore store : stores.all()) {
             store.setInputPosition(task.position().ofStore(store.spec().isLogged(), delayed.contains(store.name())));
         }
@@ -271,7 +271,7 @@ public final class TaskBuilder {
 
     /** A program that has moved from Kafka Streams unchanged gets warnings instead of failures. */
     private Output.@Nullable Edge checkedEdge(String parent, TopologyNode child) {
-        List<PartitionCheck> ofRestore = keyChecks.restoredKeys(part, parent).stream()
+        List<PartitionCheck> ofRestore = keyChecks.restoredKeys(subTopology, parent).stream()
                 .<PartitionCheck>map(keys -> (row, origin) -> keys.problemOfRestore(origin))
                 .toList();
         Output.Edge restorable =
@@ -319,7 +319,7 @@ public final class TaskBuilder {
     }
 
     private TaskInput sourceLike(String known, String topic) {
-        return part.sources().stream()
+        return subTopology.sources().stream()
                 .flatMap(source -> source.route() instanceof KeyRoute.Received received
                         ? Stream.of(source, received.input().withRoute(new KeyRoute.Checked(received.hash())))
                         : Stream.of(source))
@@ -331,17 +331,17 @@ public final class TaskBuilder {
 
     private TaskInput source(SourceNode source, String topic) {
         Serde<?> keySerde = source.route() instanceof KeyRoute.Direct
-                        && part.reachesStoreByKey(source)
-                        && !topology.globals().contains(part)
+                        && subTopology.reachesStoreByKey(source)
+                        && !topology.globals().contains(subTopology)
                 ? environment.serdes().placedKey(RequiredSerdes.user(topology, source.name()), source.keySerde())
                 : source.keySerde();
-        boolean copiesValues = part.isSender() && source.timestampExtractor() == null;
+        boolean copiesValues = subTopology.isSender() && source.timestampExtractor() == null;
         RecordFormat format =
                 formats.of(source.name(), topic, keySerde, copiesValues ? Serdes.ByteArray() : source.valueSerde());
         List<StreamTime.Processor> processors = new ArrayList<>();
-        boolean hasOwnTimes =
-                !taskProgress.usesWatermarks() && (!stages.calls().isEmpty() || order.isBehindHolders(part.id()));
-        for (TopologyNode node : part.nodes()) {
+        boolean hasOwnTimes = !taskProgress.usesWatermarks()
+                && (!stages.calls().isEmpty() || order.isBehindHolders(subTopology.id()));
+        for (TopologyNode node : subTopology.nodes()) {
             if (hasOwnTimes
                     && node instanceof ProcessorNode own
                     && own.operator().isCustom()) {
@@ -385,16 +385,16 @@ public final class TaskBuilder {
         if (!(node.operator() instanceof OperatorFactory factory)) {
             throw new TopologyException("processor " + node.name() + " has no operator");
         }
-        if (stores != null && (order.isOrdered(part.id()) || context.isOrderOfTime())) {
+        if (stores != null && (order.isOrdered(subTopology.id()) || context.isOrderOfTime())) {
             node.stores().stream()
-                    .filter(name ->
-                            part.stores().stream().anyMatch(spec -> spec.name().equals(name)))
+                    .filter(name -> subTopology.stores().stream()
+                            .anyMatch(spec -> spec.name().equals(name)))
                     .forEach(name -> stores.store(name)
                             .time()
                             .setClock(taskProgress.clock().ofStore(name, node.name())));
         }
 
-        if (order.catchesUp(part.id(), node)) {
+        if (order.catchesUp(subTopology.id(), node)) {
             String name = topology.storedName(node.stores().get(0));
             taskProgress.clock().of(node.name()).keepPostponed(taskProgress.operatorTimes(), name);
         }

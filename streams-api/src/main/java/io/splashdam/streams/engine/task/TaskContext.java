@@ -60,7 +60,7 @@ final class TaskContext {
     final @Nullable WaitingPlaces places;
 
     private final ProcessorTopology topology;
-    private final SubTopology part;
+    private final SubTopology subTopology;
     private final int partition;
     private final TaskBuilder.Environment environment;
     private final OrderPlan order;
@@ -70,29 +70,37 @@ final class TaskContext {
     private final Map<String, Drops> drops = new HashMap<>();
     private final DeclarationCheck declarations = new DeclarationCheck();
 
-    TaskContext(ProcessorTopology topology, SubTopology part, int partition, TaskBuilder.Environment environment) {
+    TaskContext(
+            ProcessorTopology topology, SubTopology subTopology, int partition, TaskBuilder.Environment environment) {
         this.topology = topology;
-        this.part = part;
+        this.subTopology = subTopology;
         this.partition = partition;
         this.environment = environment;
         this.order = environment.order().plan();
-        this.stages = order.stages(part.id());
+        this.stages = order.stages(subTopology.id());
         this.taskProgress = new TaskProgress(
                 new TaskClock(
-                        part,
+                        subTopology,
                         environment.order().plan(),
                         environment.order().sequencer(),
                         environment.order().isFuture()),
                 topology::storedName);
         this.meter = new TaskMeter(
-                new TaskId(part.id(), partition).toString(),
-                part.nodes().stream().map(TopologyNode::name).toList(),
+                new TaskId(subTopology.id(), partition).toString(),
+                subTopology.nodes().stream().map(TopologyNode::name).toList(),
                 () -> taskProgress.operatorTimes().earliestMs(taskProgress.streamTimeMs()));
         this.policy = new FailurePolicy(
-                new TaskId(part.id(), partition), topology::nodeLabel, this::drops, taskProgress, meter, environment);
+                new TaskId(subTopology.id(), partition),
+                topology::nodeLabel,
+                this::drops,
+                taskProgress,
+                meter,
+                environment);
         this.punctuations = new Punctuations(policy.failureHandler(), meter);
-        this.places = CallStore.count(topology) == 0 ? null : new WaitingPlaces(topology, part, partition, environment);
-        for (TopologyNode topologyNode : part.nodes()) {
+        this.places = CallStore.count(topology) == 0
+                ? null
+                : new WaitingPlaces(topology, subTopology, partition, environment);
+        for (TopologyNode topologyNode : subTopology.nodes()) {
             outputs.put(topologyNode.name(), new Output(meter.of(topologyNode.name()), policy.failureHandler()));
         }
     }
@@ -151,8 +159,9 @@ final class TaskContext {
 
         @Override
         public List<Output> outputsOfWriters(String store) {
-            return part.nodes().stream()
-                    .filter(each -> each instanceof ProcessorNode user && user.mayWrite(List.of(part.storeFor(store))))
+            return subTopology.nodes().stream()
+                    .filter(each ->
+                            each instanceof ProcessorNode user && user.mayWrite(List.of(subTopology.storeFor(store))))
                     .map(writer -> TaskContext.this.output(writer.name()))
                     .toList();
         }
@@ -179,7 +188,7 @@ final class TaskContext {
 
         @Override
         public String taskId() {
-            return new TaskId(part.id(), partition).toString();
+            return new TaskId(subTopology.id(), partition).toString();
         }
 
         @Override
@@ -258,7 +267,7 @@ final class TaskContext {
 
         @Override
         public RawStore store(String name) {
-            String own = part.storeFor(name);
+            String own = subTopology.storeFor(name);
             if (stores == null
                     || !(node.stores().contains(name) || node.stores().contains(own))) {
                 throw new TopologyException("processor " + label(node.name()) + " is not connected to store " + name
@@ -310,14 +319,16 @@ final class TaskContext {
             return environment.isCaching()
                     && (!taskProgress.usesWatermarks()
                             || (!commitsEachRecord()
-                                    && order.updates(part.id())
+                                    && order.updates(subTopology.id())
                                             .filter(updates -> updates.mayCacheWithWatermarks(node))
                                             .isPresent()));
         }
 
         @Override
         public boolean isInitialValueOld(boolean isStoreCached) {
-            return !(isStoreCached && environment.isCaching()) && !isOrderOfTime() && !order.isOrdered(part.id());
+            return !(isStoreCached && environment.isCaching())
+                    && !isOrderOfTime()
+                    && !order.isOrdered(subTopology.id());
         }
 
         @Override
@@ -327,18 +338,20 @@ final class TaskContext {
 
         @Override
         public boolean reportsOlderRecords() {
-            return order.reportsOlderRecords(part.id(), node.name());
+            return order.reportsOlderRecords(subTopology.id(), node.name());
         }
 
         @Override
         public boolean readsTableTopic() {
-            return part.sources().stream()
-                    .anyMatch(source -> node.parents().contains(source.name()) && topology.isReadAsTable(part, source));
+            return subTopology.sources().stream()
+                    .anyMatch(source ->
+                            node.parents().contains(source.name()) && topology.isReadAsTable(subTopology, source));
         }
 
         @Override
         public boolean areResultsObserved() {
-            return part.childrenOf(node.name()).stream().anyMatch(child -> order.needsOrder(part, child.name()));
+            return subTopology.childrenOf(node.name()).stream()
+                    .anyMatch(child -> order.needsOrder(subTopology, child.name()));
         }
 
         @Override

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 /** Connects a {@link FillStep} to the operators of a task. Owned by the task's thread. */
 public final class TaskFill {
     private final TaskContext context;
-    private final SubTopology part;
+    private final SubTopology subTopology;
     private final @Nullable StateStores stores;
     private boolean isFrozen;
 
-    TaskFill(TaskContext context, SubTopology part, @Nullable StateStores stores) {
+    TaskFill(TaskContext context, SubTopology subTopology, @Nullable StateStores stores) {
         this.context = context;
-        this.part = part;
+        this.subTopology = subTopology;
         this.stores = stores;
     }
 
@@ -34,7 +34,7 @@ public final class TaskFill {
         StateStores opened = stores;
         return isFrozen
                 && opened != null
-                && part.nodes().stream()
+                && subTopology.nodes().stream()
                         .flatMap(each ->
                                 each instanceof ProcessorNode own && own.name().equals(node)
                                         ? own.stores().stream()
@@ -44,7 +44,7 @@ public final class TaskFill {
 
     /** Returns true if the task gets the records of a topic through an inserted exchange. */
     public boolean isReceived(String topic) {
-        return part.receivedTopics().contains(topic);
+        return subTopology.receivedTopics().contains(topic);
     }
 
     /** Keeps the rows of a step on its path, until the returned action is run. */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates the places of one task at which records wait for asynchronous calls. Used by the thread that builds the task. */
 final class WaitingPlaces {
     private final ProcessorTopology topology;
-    private final SubTopology part;
+    private final SubTopology subTopology;
     private final TaskId task;
     private final TaskBuilder.Environment environment;
     private final CallStages stages;
@@ -37,17 +37,18 @@ final class WaitingPlaces {
     private final @Nullable Serde<?> defaultKeySerde;
     private final @Nullable Serde<?> defaultValueSerde;
 
-    WaitingPlaces(ProcessorTopology topology, SubTopology part, int partition, TaskBuilder.Environment environment) {
+    WaitingPlaces(
+            ProcessorTopology topology, SubTopology subTopology, int partition, TaskBuilder.Environment environment) {
         this.topology = topology;
-        this.part = part;
-        this.task = new TaskId(part.id(), partition);
+        this.subTopology = subTopology;
+        this.task = new TaskId(subTopology.id(), partition);
         this.environment = environment;
         this.hasExpiry = topology.subTopologies().stream().anyMatch(SubTopology::hasExpiry);
         this.defaultKeySerde =
                 ConfiguredSerde.newInstanceOf(environment.serdes().key());
         this.defaultValueSerde =
                 ConfiguredSerde.newInstanceOf(environment.serdes().value());
-        this.stages = environment.order().plan().stages(part.id());
+        this.stages = environment.order().plan().stages(subTopology.id());
         this.layoutOfCalls = CallStore.layoutOfCalls(topology, environment.localPartitions() != null);
         this.layoutOfEdges = CallStore.layoutOfEdges(topology, environment.localPartitions() != null);
     }
@@ -131,7 +132,7 @@ final class WaitingPlaces {
     private boolean isRestoredFromInput(TopologyNode node) {
         return node instanceof ProcessorNode table
                 && table.operator().isTableSource()
-                && part.stores().stream()
+                && subTopology.stores().stream()
                         .anyMatch(store ->
                                 store.sourceTopic() != null && table.stores().contains(store.name()));
     }
@@ -142,7 +143,7 @@ final class WaitingPlaces {
         String topic = topology.changelogTopic(environment.applicationId(), node.name());
         Codec<?> defaultKeys = codec(defaultKeySerde, Role.KEY, null, topic);
         Codec<?> defaultValues = codec(defaultValueSerde, Role.VALUE, null, topic);
-        SourceNode source = part.sources().stream()
+        SourceNode source = subTopology.sources().stream()
                 .filter(each -> each.name().equals(parent))
                 .findFirst()
                 .orElse(null);

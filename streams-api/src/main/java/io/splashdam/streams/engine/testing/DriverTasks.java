@@ -30,7 +30,7 @@ public final class DriverTasks {
     private final Map<String, TaskEngine> readers = new HashMap<>();
     private final UnprocessedRecords unprocessed = new UnprocessedRecords();
     private final SourceBatch batch = new SourceBatch();
-    private List<SubTopology> globalParts = List.of();
+    private List<SubTopology> globalSubTopologies = List.of();
     private long nowMs;
 
     /** True if tasks commit times that later tasks follow. */
@@ -50,7 +50,7 @@ public final class DriverTasks {
 
     /** Creates the tasks. Called once, before the first record. */
     public void start(ExecutionPlan plan, TemporaryStores stores) {
-        globalParts = plan.topology().globals();
+        globalSubTopologies = plan.topology().globals();
         isMerging = plan.mergesPathsInLog();
         isTimed = plan.topology().hasWatermarks() || plan.tasks().order().isTimed();
         if (isTimed) {
@@ -72,9 +72,9 @@ public final class DriverTasks {
 
     private static boolean feeds(List<SubTopology> writers, List<SubTopology> readers) {
         return writers.stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .anyMatch(sink -> readers.stream()
-                        .flatMap(part -> part.sources().stream())
+                        .flatMap(subTopology -> subTopology.sources().stream())
                         .anyMatch(source -> source.topics().contains(sink.topic())));
     }
 
@@ -163,9 +163,9 @@ public final class DriverTasks {
     }
 
     private void refillGlobals() {
-        for (SubTopology part : globalParts) {
+        for (SubTopology subTopology : globalSubTopologies) {
             TopicPartition partition =
-                    new TopicPartition(part.sources().get(0).topics().get(0), 0);
+                    new TopicPartition(subTopology.sources().get(0).topics().get(0), 0);
             for (StoredRecord record : log.recordsFrom(partition, globals.position(partition))) {
                 record.fill(batch, partition, globals.position(partition));
                 globals.process(batch, nowMs);

@@ -47,13 +47,14 @@ public final class DownstreamTimes {
      *
      * @param resume receives the metadata that the task has committed for that topic
      */
-    public void add(TimedTask task, SubTopology part, String topic, String logTopic, Consumer<CommitMetadata> resume) {
-        tasks.put(entryOfTask(part, topic, task.id().partition()), task);
+    public void add(
+            TimedTask task, SubTopology subTopology, String topic, String logTopic, Consumer<CommitMetadata> resume) {
+        tasks.put(entryOfTask(subTopology, topic, task.id().partition()), task);
         readers.put(new TopicPartition(logTopic, task.id().partition()), resume);
     }
 
-    private static String entryOfTask(SubTopology part, String topic, int partition) {
-        String owner = part.stores().stream()
+    private static String entryOfTask(SubTopology subTopology, String topic, int partition) {
+        String owner = subTopology.stores().stream()
                 .map(StoreSpec::storedName)
                 .filter(name -> !CallStore.hasName(name))
                 .sorted()
@@ -73,7 +74,7 @@ public final class DownstreamTimes {
 
     /** Returns the metadata for a partition of a repartition topic, with the times that inputs have carried for its task. */
     public static CommitMetadata moveInto(
-            CommitMetadata own, Map<String, Long> carried, SubTopology part, String topic, int partition) {
+            CommitMetadata own, Map<String, Long> carried, SubTopology subTopology, String topic, int partition) {
         String owner = PREFIX + partition;
         Map<String, Long> timesMs = new TreeMap<>(own.emittedMs());
         carried.forEach((name, timeMs) -> {
@@ -81,7 +82,7 @@ public final class DownstreamTimes {
                 timesMs.merge(name.substring(owner.length()), timeMs, Math::max);
             }
         });
-        long ofTaskMs = carried.getOrDefault(entryOfTask(part, topic, partition), WatermarkInput.NONE);
+        long ofTaskMs = carried.getOrDefault(entryOfTask(subTopology, topic, partition), WatermarkInput.NONE);
         return new CommitMetadata(Math.max(own.partitionTimeMs(), ofTaskMs), timesMs);
     }
 

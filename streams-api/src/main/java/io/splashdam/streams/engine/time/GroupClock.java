@@ -83,13 +83,14 @@ public final class GroupClock {
         this.upstreamFirst = List.copyOf(tasks.keySet());
         this.inputs = inputs;
         this.written = inputs.stream().filter(PartitionClock::hasWriters).toList();
-        this.awaitsOnlyInputs = tasks.values().stream().noneMatch(part -> plan.isBehindHolders(part.id()));
+        this.awaitsOnlyInputs =
+                tasks.values().stream().noneMatch(subTopology -> plan.isBehindHolders(subTopology.id()));
         this.drainExchanges = drainExchanges;
         inputs.forEach(input -> input.setReaderTime(this::latestTimestampMs));
-        tasks.forEach((task, part) -> {
+        tasks.forEach((task, subTopology) -> {
             task.clock().holders().forEach(holders::add);
             task.afterCalls(() -> advance(WatermarkInput.NONE));
-            part.sinks().stream()
+            subTopology.sinks().stream()
                     .filter(sink ->
                             awaitsOnlyInputs ? plan.hasPositions(sink.topic()) : plan.namesWriters(sink.topic()))
                     .forEach(sink -> outputs.add(new Output(
@@ -99,7 +100,7 @@ public final class GroupClock {
         });
         this.usesWatermarks =
                 upstreamFirst.stream().anyMatch(task -> task.clock().usesWatermarks());
-        this.isSequenced = tasks.values().stream().anyMatch(part -> plan.isSequenced(part.id()));
+        this.isSequenced = tasks.values().stream().anyMatch(subTopology -> plan.isSequenced(subTopology.id()));
         this.leastBoundMs = upstreamFirst.stream()
                 .mapToLong(task -> task.clock().boundMs())
                 .min()
@@ -122,14 +123,14 @@ public final class GroupClock {
         sources.forEach(input -> watermark.add(input.watermark()));
         beforeExchanges.add(watermark);
         List<EventClock> sinks = new ArrayList<>();
-        tasks.forEach((task, part) -> part.sinks().stream()
+        tasks.forEach((task, subTopology) -> subTopology.sinks().stream()
                 .filter(sink -> sink.topic().equals(topic))
                 .map(SinkNode::name)
                 .forEach(sink -> sinks.add(task.clock().of(sink))));
         LongSupplier held = () -> oldestHeldMs(sinks);
         passes += leadsBack(topic, tasks.values()) ? 1 : 0;
-        tasks.forEach((task, part) -> {
-            for (SourceNode source : part.sources()) {
+        tasks.forEach((task, subTopology) -> {
+            for (SourceNode source : subTopology.sources()) {
                 if (source.topics().contains(topic)) {
                     task.clock().addHold(source.name(), held);
                     sinks.forEach(sink -> task.clock().addPassed(source.name(), () -> sink.passedMs));
@@ -147,10 +148,10 @@ public final class GroupClock {
 
     private static boolean leadsBack(String topic, Collection<SubTopology> upstreamFirst) {
         return upstreamFirst.stream()
-                .dropWhile(part -> part.sources().stream()
+                .dropWhile(subTopology -> subTopology.sources().stream()
                         .noneMatch(source -> source.topics().contains(topic)))
-                .anyMatch(part ->
-                        part.sinks().stream().anyMatch(sink -> sink.topic().equals(topic)));
+                .anyMatch(subTopology -> subTopology.sinks().stream()
+                        .anyMatch(sink -> sink.topic().equals(topic)));
     }
 
     public static long oldestHeldMs(List<EventClock> sinks) {

@@ -62,7 +62,7 @@ public final class TaskClock {
     private final Map<String, List<JoinLimit>> joinLimits = new HashMap<>();
     private final List<IdleOperator> idleOperators = new ArrayList<>();
     private final Map<String, TimerClock> timerClocks = new LinkedHashMap<>();
-    private final SubTopology part;
+    private final SubTopology subTopology;
     private final Sequencer sequencer;
     private final boolean usesWatermarks;
     private final long boundMs;
@@ -149,52 +149,59 @@ public final class TaskClock {
     }
 
     /** @param isFuture returns true for a timestamp that must not advance the time */
-    public TaskClock(SubTopology part, OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
-        this.part = part;
+    public TaskClock(SubTopology subTopology, OrderPlan plan, Sequencer sequencer, LongPredicate isFuture) {
+        this.subTopology = subTopology;
         this.sequencer = sequencer;
-        this.boundMs = plan.watermarkBoundMs(part.id());
+        this.boundMs = plan.watermarkBoundMs(subTopology.id());
         this.usesWatermarks = boundMs >= 0;
-        this.closesInSteps = plan.hasInputHolds(part.id());
-        part.nodes().forEach(node -> clocks.put(node.name(), new EventClock(node.name(), usesWatermarks, isFuture)));
-        part.nodes().stream()
+        this.closesInSteps = plan.hasInputHolds(subTopology.id());
+        subTopology
+                .nodes()
+                .forEach(node -> clocks.put(node.name(), new EventClock(node.name(), usesWatermarks, isFuture)));
+        subTopology.nodes().stream()
                 .filter(OperatorKind.TIMERS::is)
-                .forEach(node -> timerClocks.put(node.name(), new TimerClock(of(node.name()), plan.waitMs(part.id()))));
-        if (!plan.isTimed(part.id())) {
+                .forEach(node ->
+                        timerClocks.put(node.name(), new TimerClock(of(node.name()), plan.waitMs(subTopology.id()))));
+        if (!plan.isTimed(subTopology.id())) {
             return;
         }
-        connect(part, plan);
+        connect(subTopology, plan);
         Set<EventClock> ordered = new LinkedHashSet<>();
-        part.nodes().forEach(node -> addWithInputs(of(node.name()), ordered));
+        subTopology.nodes().forEach(node -> addWithInputs(of(node.name()), ordered));
         Map<String, TopologyNode> nodes = new HashMap<>();
-        part.nodes().forEach(node -> nodes.put(node.name(), node));
+        subTopology.nodes().forEach(node -> nodes.put(node.name(), node));
         Map<Integer, Stage> byNumber = new TreeMap<>();
         for (EventClock clock : ordered) {
             ProcessorNode node = nodes.get(clock.node) instanceof ProcessorNode processor ? processor : null;
-            boolean isAwaited =
-                    node != null && (usesWatermarks || plan.observers().holdsStreamTime(plan.part(part.id()), node));
-            boolean catchesUp = node != null && plan.catchesUp(part.id(), node);
-            boolean passesTime = plan.observers().releasesToWindows(plan.part(part.id()), clock.node);
-            if (passesTime && !usesWatermarks && plan.observers().isBeforeWindows(plan.part(part.id()), clock.node)) {
-                idleOperators.add(
-                        new IdleOperator(clock, plan.observers().awaitingEntries(plan.part(part.id()), clock.node)));
+            boolean isAwaited = node != null
+                    && (usesWatermarks || plan.observers().holdsStreamTime(plan.vertex(subTopology.id()), node));
+            boolean catchesUp = node != null && plan.catchesUp(subTopology.id(), node);
+            boolean passesTime = plan.observers().releasesToWindows(plan.vertex(subTopology.id()), clock.node);
+            if (passesTime
+                    && !usesWatermarks
+                    && plan.observers().isBeforeWindows(plan.vertex(subTopology.id()), clock.node)) {
+                idleOperators.add(new IdleOperator(
+                        clock, plan.observers().awaitingEntries(plan.vertex(subTopology.id()), clock.node)));
             }
             // A processor may keep records, or give them other timestamps.
             if (node == null || !node.operator().isCustom()) {
-                part.parentsOf(clock.node)
+                subTopology
+                        .parentsOf(clock.node)
                         .map(this::of)
                         .forEach(parent -> addPassed(clock.node, () -> parent.passedMs));
             }
-            boolean isObserved =
-                    part.childrenOf(clock.node).stream().anyMatch(child -> plan.needsOrder(part, child.name()));
+            boolean isObserved = subTopology.childrenOf(clock.node).stream()
+                    .anyMatch(child -> plan.needsOrder(subTopology, child.name()));
             boolean hasTime =
                     node != null && (!node.stores().isEmpty() || node.operator().isCustom());
             if (hasTime || (node != null && OperatorKind.TABLE_TRANSFORMER.is(node))) {
                 clock.observeEachWatermark();
             }
             Stage stage = byNumber.computeIfAbsent(
-                    plan.stages(part.id()).of(clock.node), number -> new Stage(sequencer.barrier(0, number), number));
-            boolean waits = plan.inputHolds().waits(plan.part(part.id()), clock.node);
-            boolean passesHolds = plan.inputHolds().passes(plan.part(part.id()), clock.node);
+                    plan.stages(subTopology.id()).of(clock.node),
+                    number -> new Stage(sequencer.barrier(0, number), number));
+            boolean waits = plan.inputHolds().waits(plan.vertex(subTopology.id()), clock.node);
+            boolean passesHolds = plan.inputHolds().passes(plan.vertex(subTopology.id()), clock.node);
             // Nothing is known about holds before the first advance.
             clock.heldBeforeMs = waits ? WatermarkInput.NONE : HeldTimes.NOTHING;
             clock.heldMs = passesHolds ? WatermarkInput.NONE : HeldTimes.NOTHING;
@@ -213,17 +220,18 @@ public final class TaskClock {
         stages.addAll(byNumber.values());
     }
 
-    private void connect(SubTopology part, OrderPlan plan) {
-        part.stores()
+    private void connect(SubTopology subTopology, OrderPlan plan) {
+        subTopology
+                .stores()
                 .forEach(store -> usersOfStores.put(
                         store.name(),
-                        HoldGraph.usersOf(part, store)
+                        HoldGraph.usersOf(subTopology, store)
                                 .map(user -> of(user.name()))
                                 .toList()));
-        part.nodes().stream()
+        subTopology.nodes().stream()
                 .filter(node -> !(node instanceof SourceNode))
                 .forEach(node -> plan.holds()
-                        .awaitedBy(plan.part(part.id()), node.name())
+                        .awaitedBy(plan.vertex(subTopology.id()), node.name())
                         .forEach(input -> of(node.name()).inputs.add(of(input))));
     }
 
@@ -277,7 +285,7 @@ public final class TaskClock {
 
     /** Creates the limit of a node that looks up windows in a store. The nodes before it must have been created. */
     public JoinLimit addJoinLimit(String node, StoreTime store, long retentionMs, boolean allowsLag) {
-        List<EventClock> awaited = Reachable.from(part.parentsOf(node).toList(), part::parentsOf).stream()
+        List<EventClock> awaited = Reachable.from(subTopology.parentsOf(node).toList(), subTopology::parentsOf).stream()
                 .map(this::of)
                 .filter(EventClock::hasDeclared)
                 .toList();
@@ -288,7 +296,8 @@ public final class TaskClock {
 
     /** Returns the closest windowed aggregations before a node. They must have been created. */
     public List<EventClock> windowsBefore(String node) {
-        return Reachable.from(List.of(node), each -> of(each).hasWindows() ? Stream.empty() : part.parentsOf(each))
+        return Reachable.from(
+                        List.of(node), each -> of(each).hasWindows() ? Stream.empty() : subTopology.parentsOf(each))
                 .stream()
                 .map(this::of)
                 .filter(EventClock::hasWindows)

@@ -39,7 +39,7 @@ public final class CallStore {
     /** Returns the number of asynchronous calls in a topology. */
     public static long count(ProcessorTopology topology) {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .filter(CallStore::isCall)
                 .count();
     }
@@ -68,11 +68,11 @@ public final class CallStore {
 
     private static int hash(ProcessorTopology topology, boolean isLocal, Function<TopologyNode, String> describe) {
         return topology.subTopologies().stream()
-                .filter(part -> !part.isSender())
-                .flatMap(part -> part.nodes().stream()
+                .filter(subTopology -> !subTopology.isSender())
+                .flatMap(subTopology -> subTopology.nodes().stream()
                         .map(describe)
                         .filter(text -> !text.isEmpty())
-                        .map(text -> part.id() + " " + text))
+                        .map(text -> subTopology.id() + " " + text))
                 .sorted()
                 .collect(Collectors.joining(",", isLocal + ":", ""))
                 .hashCode();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param path the nodes that the rows pass. Other children of these nodes get nothing
  */
 public record FillStep(
-        Kind kind, List<String> stores, SubTopology part, List<TopologyNode> path, TableUse.Table table) {
+        Kind kind, List<String> stores, SubTopology subTopology, List<TopologyNode> path, TableUse.Table table) {
     /** Says where the rows come from, and where they go. */
     public enum Kind {
         /** Deletes the outdated rows of a store that is about to be filled from its input. */
@@ -49,7 +49,7 @@ public record FillStep(
         Deque<FillStep> forwarding = new ArrayDeque<>();
         for (List<TableUse> uses : byPath.values()) {
             topology.subTopologies().stream()
-                    .flatMap(part -> of(topology, part, uses))
+                    .flatMap(subTopology -> of(topology, subTopology, uses))
                     .forEach(step -> {
                         if (step.kind == Kind.REPARTITION || step.kind == Kind.STREAM) {
                             forwarding.addFirst(step);
@@ -62,14 +62,14 @@ public record FillStep(
         return steps;
     }
 
-    private static Stream<FillStep> of(ProcessorTopology topology, SubTopology part, List<TableUse> uses) {
+    private static Stream<FillStep> of(ProcessorTopology topology, SubTopology subTopology, List<TableUse> uses) {
         TableUse use = uses.get(0);
-        List<TopologyNode> path = nodes(part, use.path());
+        List<TopologyNode> path = nodes(subTopology, use.path());
         if (path.isEmpty()) {
             return Stream.empty();
         }
         List<String> stores = uses.stream().map(TableUse::store).toList();
-        Function<Kind, FillStep> step = kind -> new FillStep(kind, stores, part, path, use.table());
+        Function<Kind, FillStep> step = kind -> new FillStep(kind, stores, subTopology, path, use.table());
         if (use.store().isEmpty() || path.get(path.size() - 1) instanceof SinkNode) {
             return Stream.of(step.apply(use.store().isEmpty() ? Kind.STREAM : Kind.REPARTITION));
         }
@@ -77,7 +77,7 @@ public record FillStep(
             return Stream.of(step.apply(Kind.STORE));
         }
         // The table is read from a stream, or mapped from such a table without a store.
-        List<TopologyNode> fromInput = nodes(part, Reachable.from(use.path(), part::parentsOf));
+        List<TopologyNode> fromInput = nodes(subTopology, Reachable.from(use.path(), subTopology::parentsOf));
         boolean isOfInput = fromInput.get(0) instanceof SourceNode source
                 && source.asDeclared().topics().size() == 1
                 && !topology.isRepartition(source.asDeclared().topics().get(0))
@@ -88,12 +88,14 @@ public record FillStep(
                 ? Stream.of(
                         step.apply(Kind.CLEAR),
                         step.apply(Kind.COPY),
-                        new FillStep(Kind.INPUT, stores, part, fromInput, use.table()))
+                        new FillStep(Kind.INPUT, stores, subTopology, fromInput, use.table()))
                 : Stream.empty();
     }
 
-    private static List<TopologyNode> nodes(SubTopology part, Collection<String> names) {
-        return part.nodes().stream().filter(node -> names.contains(node.name())).toList();
+    private static List<TopologyNode> nodes(SubTopology subTopology, Collection<String> names) {
+        return subTopology.nodes().stream()
+                .filter(node -> names.contains(node.name()))
+                .toList();
     }
 
     private static boolean isTableSource(TopologyNode node) {

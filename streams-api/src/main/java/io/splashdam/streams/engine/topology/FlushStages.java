@@ -22,9 +22,9 @@ public final class FlushStages {
     private boolean isCyclic;
 
     private FlushStages(ProcessorTopology topology) {
-        for (SubTopology part : topology.subTopologies()) {
-            part.nodes().forEach(topologyNode -> nodes.put(topologyNode.name(), topologyNode));
-            for (SinkNode sink : part.sinks()) {
+        for (SubTopology subTopology : topology.subTopologies()) {
+            subTopology.nodes().forEach(topologyNode -> nodes.put(topologyNode.name(), topologyNode));
+            for (SinkNode sink : subTopology.sinks()) {
                 if (topology.isRepartition(sink.topic())) {
                     sinks.computeIfAbsent(sink.topic(), any -> new ArrayList<>())
                             .add(sink);

@@ -28,18 +28,18 @@ final class KafkaStreamsDescription implements TopologyDescription {
     private final Set<GlobalStore> globalStores = new LinkedHashSet<>();
     private final List<Object> byId = new ArrayList<>();
 
-    KafkaStreamsDescription(List<SubTopology> parts, List<SubTopology> globals) {
-        List<SubTopology> all = new ArrayList<>(parts);
+    KafkaStreamsDescription(List<SubTopology> subTopologies, List<SubTopology> globals) {
+        List<SubTopology> all = new ArrayList<>(subTopologies);
         all.addAll(globals);
         all.sort(Comparator.comparingInt(SubTopology::id));
-        for (SubTopology part : all) {
-            Set<Node> nodes = nodes(part);
-            if (globals.contains(part)) {
-                GlobalPart global = new GlobalPart(part.id(), nodes);
+        for (SubTopology subTopology : all) {
+            Set<Node> nodes = nodes(subTopology);
+            if (globals.contains(subTopology)) {
+                GlobalDescription global = new GlobalDescription(subTopology.id(), nodes);
                 globalStores.add(global);
                 byId.add(global);
             } else {
-                SubtopologyEntry described = new SubtopologyEntry(part.id(), nodes);
+                SubtopologyEntry described = new SubtopologyEntry(subTopology.id(), nodes);
                 subtopologies.add(described);
                 byId.add(described);
             }
@@ -232,7 +232,7 @@ final class KafkaStreamsDescription implements TopologyDescription {
         }
     }
 
-    private record GlobalPart(int id, Set<Node> nodes) implements GlobalStore {
+    private record GlobalDescription(int id, Set<Node> nodes) implements GlobalStore {
         @Override
         public Source source() {
             return the(Source.class);
@@ -272,7 +272,7 @@ final class KafkaStreamsDescription implements TopologyDescription {
         return globalStores;
     }
 
-    /** Compares only the ids of the parts, as Kafka Streams does. Tests of libraries rely on that. */
+    /** Compares only the ids of the sub-topologies, as Kafka Streams does. Tests of libraries rely on that. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof KafkaStreamsDescription that && ids().equals(that.ids());
@@ -291,6 +291,8 @@ final class KafkaStreamsDescription implements TopologyDescription {
 
     @Override
     public String toString() {
-        return byId.stream().map(part -> "  " + part).collect(Collectors.joining("", "Topologies:\n ", ""));
+        return byId.stream()
+                .map(subTopology -> "  " + subTopology)
+                .collect(Collectors.joining("", "Topologies:\n ", ""));
     }
 }

@@ -44,11 +44,11 @@ public final class ProcessorTopology {
     }
 
     /** Returns a topology that cannot run, and only has sub-topologies and the names of its repartition topics. */
-    public static ProcessorTopology summary(List<SubTopology> parts, List<String> repartitions) {
+    public static ProcessorTopology summary(List<SubTopology> subTopologies, List<String> repartitions) {
         Map<String, Repartition> byTopic = repartitions.stream()
                 .collect(Collectors.toMap(topic -> topic, topic -> new Repartition(topic, 0, false)));
         return new ProcessorTopology(new TopologyGraph(
-                Map.of(), Map.of(), Map.of(), byTopic, Map.of(), parts, List.of(), List.of(), new CallSites()));
+                Map.of(), Map.of(), Map.of(), byTopic, Map.of(), subTopologies, List.of(), List.of(), new CallSites()));
     }
 
     private TopologyGraph graph() {
@@ -68,7 +68,7 @@ public final class ProcessorTopology {
         return new ProcessorTopology(graph().withSources(change));
     }
 
-    /** Returns a changed copy. If a sub-topology is split, the part with its first store keeps the id. */
+    /** Returns a changed copy. If a sub-topology is split, the one with its first store keeps the id. */
     public ProcessorTopology edited(Consumer<TopologyBuilder> change) {
         TopologyBuilder builder = TopologyBuilder.editing(graph());
         change.accept(builder);
@@ -144,9 +144,9 @@ public final class ProcessorTopology {
     }
 
     /** Returns true if the records of a source become the rows of a table, also behind inserted exchanges. */
-    public boolean isReadAsTable(SubTopology part, SourceNode source) {
-        return part.isReadAsTable(source)
-                || part.sinks().stream()
+    public boolean isReadAsTable(SubTopology subTopology, SourceNode source) {
+        return subTopology.isReadAsTable(source)
+                || subTopology.sinks().stream()
                         .filter(sink ->
                                 isInserted(sink.topic()) && sink.parents().contains(source.name()))
                         .anyMatch(sink -> subTopologies().stream()
@@ -207,7 +207,7 @@ public final class ProcessorTopology {
     /** Returns true if any source has watermarks. */
     public boolean hasWatermarks() {
         return subTopologies().stream()
-                .flatMap(part -> part.sources().stream())
+                .flatMap(subTopology -> subTopology.sources().stream())
                 .anyMatch(source -> source.watermarks() != null);
     }
 
@@ -244,9 +244,11 @@ public final class ProcessorTopology {
     /** Returns the input topics from which stores are restored. Retention would lose their entries. */
     public Set<String> restoredTopics() {
         Set<String> topics = new LinkedHashSet<>();
-        globals().forEach(part -> topics.addAll(part.sources().get(0).topics()));
+        globals()
+                .forEach(subTopology ->
+                        topics.addAll(subTopology.sources().get(0).topics()));
         subTopologies().stream()
-                .flatMap(part -> part.stores().stream())
+                .flatMap(subTopology -> subTopology.stores().stream())
                 .map(StoreSpec::sourceTopic)
                 .filter(Objects::nonNull)
                 .forEach(topics::add);
@@ -296,7 +298,7 @@ public final class ProcessorTopology {
     /** Returns the specification of a store or global store, if a node uses one with this name. */
     public Optional<StoreSpec> storeSpec(String store) {
         return Stream.concat(subTopologies().stream(), globals().stream())
-                .flatMap(part -> part.stores().stream())
+                .flatMap(subTopology -> subTopology.stores().stream())
                 .filter(spec -> spec.name().equals(store))
                 .findFirst();
     }

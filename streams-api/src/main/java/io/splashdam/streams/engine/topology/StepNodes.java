@@ -27,7 +27,7 @@ public record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> cor
     public static List<StepNodes> of(ProcessorTopology topology) {
         Map<Object, List<TopologyNode>> byCall = new LinkedHashMap<>();
         Stream.concat(topology.subTopologies().stream(), topology.globals().stream())
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .forEach(node -> {
                     int number = callOf(topology, node).number();
                     byCall.computeIfAbsent(number > 0 ? number : node.name(), any -> new ArrayList<>())

@@ -49,16 +49,17 @@ final class SubTopologyPartitioner {
         nodes.values().forEach(topologyNode -> groupOf(groups, topologyNode).add(topologyNode));
         List<SubTopology> cut = new ArrayList<>();
         int nextId = 0;
-        for (SubTopology part : earlier) {
-            nextId = Math.max(nextId, part.id() + 1);
-            part.nodes().stream()
+        for (SubTopology subTopology : earlier) {
+            nextId = Math.max(nextId, subTopology.id() + 1);
+            subTopology.nodes().stream()
                     .sorted(Comparator.comparing(node -> !(node instanceof ProcessorNode user)
                             || user.stores().isEmpty()))
                     .map(node -> root(node.name()))
                     .filter(groups::containsKey)
                     .findFirst()
                     .map(groups::remove)
-                    .ifPresent(group -> cut.add(new SubTopology(part.id(), group, storesOf(part.id(), group))));
+                    .ifPresent(group ->
+                            cut.add(new SubTopology(subTopology.id(), group, storesOf(subTopology.id(), group))));
         }
         for (List<TopologyNode> group : groups.values()) {
             cut.add(new SubTopology(nextId, group, storesOf(nextId, group)));

@@ -35,7 +35,7 @@ public final class TopologyBuilder {
     private int calls;
 
     /** The sub-topologies of the graph that is being edited, whose ids are kept. */
-    private List<SubTopology> earlierParts = List.of();
+    private List<SubTopology> earlierSubTopologies = List.of();
 
     /** Returns a builder that continues with a copy of a graph. */
     static TopologyBuilder editing(TopologyGraph graph) {
@@ -46,11 +46,12 @@ public final class TopologyBuilder {
         copy.repartitions.putAll(graph.repartitions());
         graph.joined().forEach((join, inputs) -> copy.joined.put(join, new LinkedHashSet<>(inputs)));
         graph.globals()
-                .forEach(part -> copy.globalSources.add(part.sources().get(0).name()));
+                .forEach(subTopology ->
+                        copy.globalSources.add(subTopology.sources().get(0).name()));
         copy.tableUses.addAll(graph.tableUses());
         copy.callSites.nodes().putAll(graph.callSites().nodes());
         copy.callSites.stores().putAll(graph.callSites().stores());
-        copy.earlierParts = Stream.concat(graph.subTopologies().stream(), graph.globals().stream())
+        copy.earlierSubTopologies = Stream.concat(graph.subTopologies().stream(), graph.globals().stream())
                 .toList();
         return copy;
     }
@@ -194,7 +195,7 @@ public final class TopologyBuilder {
             return;
         }
         for (String topic : other.topics()) {
-            if (pattern.matcher(topic).matches() && earlierParts.isEmpty()) {
+            if (pattern.matcher(topic).matches() && earlierSubTopologies.isEmpty()) {
                 reject("topic " + topic + " is read by " + label(other.name())
                         + " and also matches the pattern " + pattern + " of " + label(source.name())
                         + "; use a more specific pattern");
@@ -339,8 +340,8 @@ public final class TopologyBuilder {
                 () -> add(sender)
                         .add(new SinkNode(
                                 topic + "-sink", List.of(sender.name()), topic, input.keySerde(), input.valueSerde())));
-        earlierParts = new ArrayList<>(earlierParts);
-        earlierParts.add(new SubTopology(subTopology, List.of(sender), List.of()));
+        earlierSubTopologies = new ArrayList<>(earlierSubTopologies);
+        earlierSubTopologies.add(new SubTopology(subTopology, List.of(sender), List.of()));
     }
 
     /** Sets the number of partitions of a repartition topic. Does nothing for other topics. */
@@ -391,7 +392,7 @@ public final class TopologyBuilder {
                 globalSources,
                 tableUses,
                 callSites.copy(),
-                earlierParts);
+                earlierSubTopologies);
     }
 
     /** Returns a view through which the nodes that have been added can be changed. */

@@ -57,11 +57,11 @@ public record TopologyGraph(
             Set<String> globalSources,
             List<TableUse> tableUses,
             CallSites callSites,
-            List<SubTopology> earlierParts) {
+            List<SubTopology> earlierSubTopologies) {
         Map<Boolean, List<SubTopology>> cut = new SubTopologyPartitioner(nodes, stores)
-                .subTopologies(earlierParts).stream()
-                        .collect(Collectors.partitioningBy(part ->
-                                part.sources().stream().anyMatch(source -> globalSources.contains(source.name()))));
+                .subTopologies(earlierSubTopologies).stream()
+                        .collect(Collectors.partitioningBy(subTopology -> subTopology.sources().stream()
+                                .anyMatch(source -> globalSources.contains(source.name()))));
         return new TopologyGraph(
                 nodes,
                 stores,
@@ -96,10 +96,11 @@ public record TopologyGraph(
     private TopologyGraph withNodes(UnaryOperator<TopologyNode> change, Map<String, Repartition> topics) {
         Map<String, TopologyNode> changed = new LinkedHashMap<>(nodes);
         List<SubTopology> rebuilt = new ArrayList<>();
-        for (SubTopology part : subTopologies) {
-            List<TopologyNode> changedNodes = part.nodes().stream().map(change).toList();
+        for (SubTopology subTopology : subTopologies) {
+            List<TopologyNode> changedNodes =
+                    subTopology.nodes().stream().map(change).toList();
             changedNodes.forEach(node -> changed.put(node.name(), node));
-            rebuilt.add(new SubTopology(part.id(), changedNodes, part.stores()));
+            rebuilt.add(new SubTopology(subTopology.id(), changedNodes, subTopology.stores()));
         }
         return new TopologyGraph(changed, stores, storeSerdes, topics, joined, rebuilt, globals, tableUses, callSites);
     }
@@ -107,9 +108,9 @@ public record TopologyGraph(
     TopologyGraph merged() {
         Set<String> names = new HashSet<>();
         List<StoreSpec> used = new ArrayList<>();
-        for (SubTopology part : subTopologies) {
-            part.nodes().forEach(node -> names.add(node.name()));
-            used.addAll(part.stores());
+        for (SubTopology subTopology : subTopologies) {
+            subTopology.nodes().forEach(node -> names.add(node.name()));
+            used.addAll(subTopology.stores());
         }
         List<TopologyNode> all = nodes.values().stream()
                 .filter(node -> names.contains(node.name()))
@@ -123,10 +124,10 @@ public record TopologyGraph(
         Map<String, StoreSpec> changed = new LinkedHashMap<>(stores);
         changed.replaceAll((name, spec) -> change.apply(spec));
         UnaryOperator<List<SubTopology>> withUsedStores = all -> all.stream()
-                .map(part -> new SubTopology(
-                        part.id(),
-                        part.nodes(),
-                        part.stores().stream()
+                .map(subTopology -> new SubTopology(
+                        subTopology.id(),
+                        subTopology.nodes(),
+                        subTopology.stores().stream()
                                 .map(spec -> changed.getOrDefault(spec.name(), spec))
                                 .toList()))
                 .toList();

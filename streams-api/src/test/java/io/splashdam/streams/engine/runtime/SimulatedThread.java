@@ -150,20 +150,22 @@ public final class SimulatedThread {
 
     /** Restores a task like the {@link StateUpdater}, and starts it. */
     public void add(TaskId id, GroupLayout layout) {
-        SubTopology part = layout.part(id);
+        SubTopology subTopology = layout.subTopology(id);
         long nowMs = ports.clock().millis();
         Map<TopicPartition, Long> committed = new HashMap<>(ports.log().committedOffsets(application.id()));
         committed.keySet().retainAll(layout.inputs(id));
         TaskStores taskStores = new TaskStores(plan, config, ports.log(), ports.stores());
-        taskStores.createChangelogs(part);
+        taskStores.createChangelogs(subTopology);
         StateStores stores = taskStores.open(
-                part, id.partition(), taskStores.cacheSize(layout.stateful().size()));
+                subTopology,
+                id.partition(),
+                taskStores.cacheSize(layout.stateful().size()));
         long replayed = stores == null
                 ? 0
-                : taskStores.restore(part, id.partition(), stores, nowMs, () -> committed, () -> false);
+                : taskStores.restore(subTopology, id.partition(), stores, nowMs, () -> committed, () -> false);
         Map<TopicPartition, Long> offsets = new StartOffsets(application.topology(), plan, config, ports.log())
                 .of(layout.inputs(id), committed, nowMs);
-        engine.add(part, new RestoredTask(id, stores, replayed, offsets, committed));
+        engine.add(subTopology, new RestoredTask(id, stores, replayed, offsets, committed));
         offsets.forEach(ports.source()::assign);
     }
 
@@ -203,7 +205,7 @@ public final class SimulatedThread {
     public static Task plainTask(
             String id,
             ProcessorTopology topology,
-            SubTopology part,
+            SubTopology subTopology,
             int partition,
             DefaultSerdes serdes,
             Outputs outputs) {
@@ -231,12 +233,12 @@ public final class SimulatedThread {
                 1_800_000_000_000L,
                 new TimeSlice(),
                 TaskOrder.none());
-        StateStores opened = stores.open(part, partition, stores.cacheSize(1));
+        StateStores opened = stores.open(subTopology, partition, stores.cacheSize(1));
         if (opened != null) {
             // Stores with a clock give sessions and outer joins the exact limits that they have in an ordered task.
             opened.all().forEach(store -> store.time().setClock(timestampMs -> timestampMs));
         }
-        return new TaskBuilder(topology, part, partition, environment).build(opened);
+        return new TaskBuilder(topology, subTopology, partition, environment).build(opened);
     }
 
     private final class Tasks implements ThreadTasks {

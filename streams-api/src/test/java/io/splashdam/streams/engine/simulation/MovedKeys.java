@@ -35,8 +35,8 @@ final class MovedKeys {
         for (String id : pipeline.applications().keySet()) {
             earlier.put(id, pipeline.plan(id, Map.of(id, pipeline.exchanges(id).get(0))));
             earlier.get(id).topology().subTopologies().stream()
-                    .filter(part -> part.nodes().stream().noneMatch(OperatorKind.PROCESSOR::is))
-                    .flatMap(part -> part.sources().stream())
+                    .filter(subTopology -> subTopology.nodes().stream().noneMatch(OperatorKind.PROCESSOR::is))
+                    .flatMap(subTopology -> subTopology.sources().stream())
                     .filter(source -> source.route() instanceof KeyRoute.Checked)
                     .flatMap(source -> source.topics().stream())
                     .filter(topic -> pipeline.inputs().containsKey(topic) && random.nextInt(4) > 0)
@@ -102,8 +102,9 @@ final class MovedKeys {
                     @Override
                     public int tasks(StoreSpec store) {
                         return plan.topology().subTopologies().stream()
-                                .filter(part -> part.storesByKey().contains(store.name()))
-                                .mapToInt(part -> plan.tasks().partitions().get(part.id()))
+                                .filter(subTopology -> subTopology.storesByKey().contains(store.name()))
+                                .mapToInt(
+                                        subTopology -> plan.tasks().partitions().get(subTopology.id()))
                                 .sum();
                     }
 

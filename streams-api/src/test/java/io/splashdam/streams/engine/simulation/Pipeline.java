@@ -163,8 +163,8 @@ record Pipeline(
     boolean isReadAsTable(String topic) {
         return applications.values().stream()
                 .flatMap(topology -> topology.subTopologies().stream())
-                .anyMatch(part -> part.sources().stream()
-                        .anyMatch(source -> source.topics().contains(topic) && part.isReadAsTable(source)));
+                .anyMatch(subTopology -> subTopology.sources().stream()
+                        .anyMatch(source -> source.topics().contains(topic) && subTopology.isReadAsTable(source)));
     }
 
     /** Returns the order of source records: by logical time, tables first, then by topic and partition. A stable sort keeps the offsets in order. */

@@ -59,7 +59,7 @@ final class Reference {
      */
     private static boolean hasProcessor(ProcessorTopology topology) {
         return topology.subTopologies().stream()
-                .flatMap(part -> part.nodes().stream())
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .anyMatch(OperatorKind.PROCESSOR::is);
     }
 
@@ -138,12 +138,17 @@ final class Reference {
         TaskPlan plan = TaskPlan.of(topology, pipeline::partitionCount);
         plan.repartitionPartitionCounts()
                 .forEach((topic, count) -> partitions.put(ExchangeMode.physical(id, topic), count));
-        for (SubTopology part : topology.subTopologies()) {
-            for (int number = 0; number < plan.partitions().get(part.id()); number++) {
+        for (SubTopology subTopology : topology.subTopologies()) {
+            for (int number = 0; number < plan.partitions().get(subTopology.id()); number++) {
                 Task task = SimulatedThread.plainTask(
-                        id, topology, part, number, Pipeline.serdes(Serdes.String(), Map.of()), outputsOf(number));
+                        id,
+                        topology,
+                        subTopology,
+                        number,
+                        Pipeline.serdes(Serdes.String(), Map.of()),
+                        outputsOf(number));
                 tasks.add(task);
-                for (String topic : part.sources().stream()
+                for (String topic : subTopology.sources().stream()
                         .flatMap(source -> source.topics().stream())
                         .toList()) {
                     readers.put(

@@ -25,17 +25,17 @@ public final class CallStages {
 
     private final Map<String, Integer> stages = new HashMap<>();
     private final List<TopologyNode> nodes;
-    private final Collection<SubTopology> parts;
+    private final Collection<SubTopology> subTopologies;
     private final Predicate<String> isInMemory;
     private final Set<String> calls = new HashSet<>();
     private final Set<String> blocking = new HashSet<>();
 
     /** @param isInMemory returns true for a topic through which these sub-topologies exchange records in memory */
-    CallStages(Collection<SubTopology> parts, Predicate<String> needsOrder, Predicate<String> isInMemory) {
-        this.parts = parts;
+    CallStages(Collection<SubTopology> subTopologies, Predicate<String> needsOrder, Predicate<String> isInMemory) {
+        this.subTopologies = subTopologies;
         this.isInMemory = isInMemory;
-        this.nodes = parts.stream()
-                .flatMap(part -> part.nodes().stream())
+        this.nodes = subTopologies.stream()
+                .flatMap(subTopology -> subTopology.nodes().stream())
                 .filter(node -> needsOrder.test(node.name()))
                 .toList();
         for (TopologyNode node : nodes) {
@@ -84,9 +84,10 @@ public final class CallStages {
             return Stream.empty();
         }
         // A processor sees the stream time, which all sources of its task advance.
-        Stream<SourceNode> sources = parts.stream()
-                .filter(part -> processor.operator().isCustom() && part.nodes().contains(node))
-                .flatMap(part -> part.sources().stream());
+        Stream<SourceNode> sources = subTopologies.stream()
+                .filter(subTopology ->
+                        processor.operator().isCustom() && subTopology.nodes().contains(node))
+                .flatMap(subTopology -> subTopology.sources().stream());
         return Stream.concat(
                 sources,
                 nodes.stream()

@@ -31,11 +31,12 @@ public final class Depths {
     private record Edge(int from, int to, int steps) {}
 
     /** @param exchanges the topics in memory whose readers need the order */
-    Depths(ProcessorTopology topology, List<SubTopology> parts, Set<String> exchanges) {
+    Depths(ProcessorTopology topology, List<SubTopology> subTopologies, Set<String> exchanges) {
         Map<String, Integer> readers = new HashMap<>();
-        parts.forEach(part ->
-                part.sources().forEach(source -> source.topics().forEach(topic -> readers.put(topic, part.id()))));
-        for (SubTopology writer : parts) {
+        subTopologies.forEach(subTopology -> subTopology
+                .sources()
+                .forEach(source -> source.topics().forEach(topic -> readers.put(topic, subTopology.id()))));
+        for (SubTopology writer : subTopologies) {
             for (SinkNode sink : writer.sinks()) {
                 if (exchanges.contains(sink.topic())) {
                     int reader = Objects.requireNonNull(readers.get(sink.topic()));
@@ -44,7 +45,8 @@ public final class Depths {
                 }
             }
         }
-        this.isEven = parts.stream().allMatch(part -> levels.containsKey(part.id()) || assign(part.id(), 0));
+        this.isEven = subTopologies.stream()
+                .allMatch(subTopology -> levels.containsKey(subTopology.id()) || assign(subTopology.id(), 0));
     }
 
     /** Returns what a topic adds to the depth. Results must not depend on whether the planner has inserted one. */
@@ -55,11 +57,11 @@ public final class Depths {
     }
 
     /** Returns false if a sub-topology would need two levels. */
-    private boolean assign(int part, int level) {
-        Integer known = levels.putIfAbsent(part, level);
+    private boolean assign(int subTopology, int level) {
+        Integer known = levels.putIfAbsent(subTopology, level);
         return known != null
                 ? known == level
-                : edges.stream().allMatch(edge -> edge.from != part || assign(edge.to, level + edge.steps));
+                : edges.stream().allMatch(edge -> edge.from != subTopology || assign(edge.to, level + edge.steps));
     }
 
     boolean isEven() {

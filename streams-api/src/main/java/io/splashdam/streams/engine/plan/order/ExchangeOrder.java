@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.plan.order;
 
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import java.util.Collection;
@@ -16,17 +16,17 @@ final class ExchangeOrder {
 
     /** @param allowsBatches true if an exchange keeps the order although it passes several records at a time */
     ExchangeOrder(
-            Collection<Part> together,
+            Collection<Vertex> together,
             Set<String> exchanges,
             Observers observers,
             OrderedTopics topics,
             boolean allowsBatches) {
         Set<String> ordered = new HashSet<>();
         boolean merges = false;
-        for (Part part : together) {
-            for (SourceNode source : part.subTopology().sources()) {
+        for (Vertex vertex : together) {
+            for (SourceNode source : vertex.subTopology().sources()) {
                 for (String topic : source.topics()) {
-                    if (exchanges.contains(topic) && observers.needsOrder(part, source.name())) {
+                    if (exchanges.contains(topic) && observers.needsOrder(vertex, source.name())) {
                         ordered.add(topic);
                     } else if (topics.isMerged(topic) && source.timestampExtractor() == null) {
                         merges = true;
@@ -37,7 +37,7 @@ final class ExchangeOrder {
         ProcessorTopology topology = together.iterator().next().application().topology();
         this.readsResults = merges;
         this.depths =
-                new Depths(topology, together.stream().map(Part::subTopology).toList(), ordered);
+                new Depths(topology, together.stream().map(Vertex::subTopology).toList(), ordered);
         for (String topic : ordered) {
             if (!depths.isEven() && Depths.steps(topology, topic) > 0) {
                 queued.add(topic);

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.plan.order;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.graph.Reachable;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -43,10 +43,10 @@ public final class HoldGraph {
 
     private final Map<Node, Set<Node>> awaited = new HashMap<>();
 
-    private record Node(Part part, String name) {}
+    private record Node(Vertex vertex, String name) {}
 
     /** One user of a store and another one, or the same one twice. */
-    private record Users(Part part, StoreSpec store, ProcessorNode waiting, ProcessorNode other) {
+    private record Users(Vertex vertex, StoreSpec store, ProcessorNode waiting, ProcessorNode other) {
         boolean isWait() {
             return !ignoresTime(waiting, store) && (writes(other) || (writes(waiting) && hasResultsByTime(store)));
         }
@@ -56,19 +56,19 @@ public final class HoldGraph {
         }
     }
 
-    /** @param parts those of one application. No circle leads through another one */
-    HoldGraph(PipelineGraph graph, Collection<Part> parts) {
+    /** @param vertices those of one application. No circle leads through another one */
+    HoldGraph(PipelineGraph graph, Collection<Vertex> vertices) {
         List<Users> pairs = new ArrayList<>();
-        for (Part part : parts) {
-            SubTopology sub = part.subTopology();
+        for (Vertex vertex : vertices) {
+            SubTopology sub = vertex.subTopology();
             for (TopologyNode each : sub.nodes()) {
-                Node node = new Node(part, each.name());
-                (each instanceof SourceNode source ? sinks(graph, part, source) : parentsOf(node))
+                Node node = new Node(vertex, each.name());
+                (each instanceof SourceNode source ? sinks(graph, vertex, source) : parentsOf(node))
                         .forEach(before -> add(node, before));
             }
             for (StoreSpec store : sub.stores()) {
                 List<ProcessorNode> users = usersOf(sub, store).toList();
-                users.forEach(waiting -> users.forEach(other -> pairs.add(new Users(part, store, waiting, other))));
+                users.forEach(waiting -> users.forEach(other -> pairs.add(new Users(vertex, store, waiting, other))));
             }
         }
         List<Users> waits =
@@ -78,9 +78,9 @@ public final class HoldGraph {
         waits.forEach(pair -> addUnlessCircular(pair, true));
     }
 
-    /** Returns the nodes that a processor or sink waits for. All of them belong to its part. */
-    public Stream<String> awaitedBy(Part part, String node) {
-        return awaitedBy(new Node(part, node)).map(Node::name);
+    /** Returns the nodes that a processor or sink waits for. All of them belong to its sub-topology. */
+    public Stream<String> awaitedBy(Vertex vertex, String node) {
+        return awaitedBy(new Node(vertex, node)).map(Node::name);
     }
 
     /** Returns true if a node only looks up the present rows of a store, whose timestamps do not affect its results. */
@@ -91,8 +91,8 @@ public final class HoldGraph {
                 && !hasResultsByTime(store);
     }
 
-    public static Stream<ProcessorNode> usersOf(SubTopology part, StoreSpec store) {
-        return part.nodes().stream()
+    public static Stream<ProcessorNode> usersOf(SubTopology subTopology, StoreSpec store) {
+        return subTopology.nodes().stream()
                 .flatMap(node -> node instanceof ProcessorNode processor ? Stream.of(processor) : Stream.empty())
                 .filter(node -> node.stores().contains(store.name()));
     }
@@ -106,8 +106,8 @@ public final class HoldGraph {
     }
 
     private void addUnlessCircular(Users pair, boolean isReplacing) {
-        Node waiting = new Node(pair.part, pair.waiting.name());
-        Node other = new Node(pair.part, pair.other.name());
+        Node waiting = new Node(pair.vertex, pair.waiting.name());
+        Node other = new Node(pair.vertex, pair.other.name());
         Predicate<Node> isCircular =
                 node -> Reachable.from(List.of(node), this::awaitedBy).contains(waiting);
         Reachable.from(
@@ -119,11 +119,11 @@ public final class HoldGraph {
     }
 
     private static Stream<Node> parentsOf(Node child) {
-        return child.part.subTopology().parentsOf(child.name).map(name -> new Node(child.part, name));
+        return child.vertex.subTopology().parentsOf(child.name).map(name -> new Node(child.vertex, name));
     }
 
     /** A topic that closes a loop passes on no holds. */
-    private static Stream<Node> sinks(PipelineGraph graph, Part reader, SourceNode source) {
+    private static Stream<Node> sinks(PipelineGraph graph, Vertex reader, SourceNode source) {
         OrderedApplication application = reader.application();
         return source.topics().stream()
                 .map(application::logTopic)

@@ -4,7 +4,7 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.plan.order.Observers.Node;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -61,7 +61,7 @@ public final class InputHoldPlan {
 
     /** Returns true for the DSL's operators with windows, sessions, versions or timers, and for those that wait until they close. */
     private boolean closesByTime(Node node) {
-        if (node.part().application().waitMs() == 0
+        if (node.vertex().application().waitMs() == 0
                 || !(observers.node(node) instanceof ProcessorNode processor)
                 || processor.operator().isCustom()) {
             return false;
@@ -81,7 +81,7 @@ public final class InputHoldPlan {
             return 0;
         }
         return storesWithTime(closing)
-                .map(store -> closing.part().application().topology().storeSerdes(store.name()))
+                .map(store -> closing.vertex().application().topology().storeSerdes(store.name()))
                 .mapToLong(StoreSerdes::graceMs)
                 .map(ofStoreMs -> Math.max(0, ofStoreMs))
                 .min()
@@ -93,7 +93,9 @@ public final class InputHoldPlan {
         if (observers.node(node) instanceof SourceNode source && source.timestampExtractor() != null) {
             return Stream.empty();
         }
-        return observers.before(node).filter(each -> !each.part().application().isSummary());
+        return observers
+                .before(node)
+                .filter(each -> !each.vertex().application().isSummary());
     }
 
     /** Returns the nodes that have watermarks or hold records, and all nodes that may wait for them. */
@@ -106,13 +108,13 @@ public final class InputHoldPlan {
                         .forEach(earlier -> followers
                                 .computeIfAbsent(earlier, any -> new ArrayList<>())
                                 .add(node)));
-        List<Part> withWatermarks = graph.parts().stream()
-                .filter(part -> graph.watermarkBoundMs(part) >= 0)
+        List<Vertex> withWatermarks = graph.vertices().stream()
+                .filter(vertex -> graph.watermarkBoundMs(vertex) >= 0)
                 .toList();
         List<Node> holders = observers
                 .nodes()
-                .filter(node -> withWatermarks.contains(node.part())
-                        || observers.holdsStreamTime(node.part(), observers.node(node)))
+                .filter(node -> withWatermarks.contains(node.vertex())
+                        || observers.holdsStreamTime(node.vertex(), observers.node(node)))
                 .toList();
         return Reachable.from(holders, node -> followers.getOrDefault(node, List.of()).stream());
     }
@@ -120,8 +122,8 @@ public final class InputHoldPlan {
     private Stream<Node> usersOfStores(Node node) {
         return observers
                 .stores(node)
-                .flatMap(store -> HoldGraph.usersOf(node.part().subTopology(), store))
-                .map(user -> new Node(node.part(), user.name()));
+                .flatMap(store -> HoldGraph.usersOf(node.vertex().subTopology(), store))
+                .map(user -> new Node(node.vertex(), user.name()));
     }
 
     private boolean hasTimedOutput(Node node) {
@@ -131,19 +133,20 @@ public final class InputHoldPlan {
                 || observers.stores(node).anyMatch(store -> store.shape().isExpiring());
     }
 
-    /** Returns true if the holds of inputs reach a part. */
-    boolean reaches(Part part) {
-        return part.subTopology().nodes().stream().anyMatch(node -> graceMs.containsKey(new Node(part, node.name())));
+    /** Returns true if the holds of inputs reach a sub-topology. */
+    boolean reaches(Vertex vertex) {
+        return vertex.subTopology().nodes().stream()
+                .anyMatch(node -> graceMs.containsKey(new Node(vertex, node.name())));
     }
 
     /** Returns true if the time of a node waits for holds. */
-    public boolean waits(Part part, String node) {
-        return graceMs.isEmpty() || waiting.contains(new Node(part, node));
+    public boolean waits(Vertex vertex, String node) {
+        return graceMs.isEmpty() || waiting.contains(new Node(vertex, node));
     }
 
     /** Returns true if later nodes get the holds that have reached a node. */
-    public boolean passes(Part part, String node) {
-        return waits(part, node) || graceMs.containsKey(new Node(part, node));
+    public boolean passes(Vertex vertex, String node) {
+        return waits(vertex, node) || graceMs.containsKey(new Node(vertex, node));
     }
 
     /** Returns true if the wait of any input delays output. */
@@ -157,9 +160,9 @@ public final class InputHoldPlan {
      * @param writers the writers whose records the source merges
      */
     @Nullable
-    InputWait of(Part part, SourceNode source, List<Part> writers) {
-        Node node = new Node(part, source.name());
-        long givenMs = part.application().waitMs();
+    InputWait of(Vertex vertex, SourceNode source, List<Vertex> writers) {
+        Node node = new Node(vertex, source.name());
+        long givenMs = vertex.application().waitMs();
         Long shortestGraceMs = graceMs.get(node);
         if (givenMs == 0 || shortestGraceMs == null) {
             return null;
@@ -175,8 +178,8 @@ public final class InputHoldPlan {
                 delaysOutput,
                 !isOfPipeline || extracts,
                 isOfPipeline && extracts,
-                part.subTopology().isSender() && source.watermarks() == null && beforeWindows.contains(node),
-                part.application().topology().isReadAsTable(part.subTopology(), source)
-                        && !observers.isBeforeWindows(part, source.name()));
+                vertex.subTopology().isSender() && source.watermarks() == null && beforeWindows.contains(node),
+                vertex.application().topology().isReadAsTable(vertex.subTopology(), source)
+                        && !observers.isBeforeWindows(vertex, source.name()));
     }
 }

@@ -32,7 +32,7 @@ public final class Lineage {
     static long hash(ProcessorTopology topology, boolean isLocal) {
         Upstream upstream = new Upstream(topology);
         String lineage = topology.subTopologies().stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .filter(sink -> sink.topicExtractor() == null)
                 .flatMap(sink -> upstream.inTask(List.of(sink))
                         .flatMap(node -> origins(topology, node))

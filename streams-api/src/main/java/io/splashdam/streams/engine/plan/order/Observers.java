@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.plan.order;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.graph.Reachable;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.time.IdleOperator;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.OperatorSpec;
@@ -31,17 +31,17 @@ public final class Observers {
     private final Set<Node> beforeWindows;
     private final Set<Node> beforeUnknownReaders;
 
-    record Node(Part part, String name) {
+    record Node(Vertex vertex, String name) {
         String label() {
-            return part.application().topology().nodeLabel(name);
+            return vertex.application().topology().nodeLabel(name);
         }
     }
 
     Observers(PipelineGraph graph, Chain chain) {
         this.graph = graph;
-        graph.parts()
-                .forEach(part ->
-                        part.subTopology().nodes().forEach(node -> nodes.put(new Node(part, node.name()), node)));
+        graph.vertices()
+                .forEach(vertex ->
+                        vertex.subTopology().nodes().forEach(node -> nodes.put(new Node(vertex, node.name()), node)));
         List<Node> announced = chain.outputs().stream()
                 .flatMap(this::sinks)
                 .filter(sink -> keepsOrderForReaders(sink, chain.hasWindowsBehind()))
@@ -97,50 +97,50 @@ public final class Observers {
         return nodes.get(node) instanceof ProcessorNode processor && test.test(processor.operator());
     }
 
-    boolean needsOrder(Part part, String node) {
-        return ordered.contains(new Node(part, node));
+    boolean needsOrder(Vertex vertex, String node) {
+        return ordered.contains(new Node(vertex, node));
     }
 
     /** Returns the stores of the tables whose caches a node turns off, unless an earlier node does that already. */
-    List<String> observedTables(Part part, String name, boolean isObservedByOthers) {
-        Node node = new Node(part, name);
+    List<String> observedTables(Vertex vertex, String name, boolean isObservedByOthers) {
+        Node node = new Node(vertex, name);
         if (!isObservedByOthers && !observes(node)) {
             return List.of();
         }
         return Reachable.from(before(node).toList(), each -> observes(each) ? Stream.empty() : before(each)).stream()
-                .flatMap(each -> TableUpdates.cachedStore(each.part, nodes.get(each)).stream())
+                .flatMap(each -> TableUpdates.cachedStore(each.vertex, nodes.get(each)).stream())
                 .distinct()
                 .sorted()
                 .toList();
     }
 
     /** Returns true if the records of a source can cause further records of the same source. */
-    boolean isInLoop(Part part, SourceNode source) {
-        Node start = new Node(part, source.name());
+    boolean isInLoop(Vertex vertex, SourceNode source) {
+        Node start = new Node(vertex, source.name());
         return Reachable.from(before(start).toList(), node -> Stream.concat(before(node), writersOfStores(node)))
                 .contains(start);
     }
 
     /** Returns true if a node holds records until event time releases them, and a later node needs their order. */
-    boolean releasesToObservers(Part part, String node) {
-        return releasesByEventTime(new Node(part, node))
-                && part.subTopology().childrenOf(node).stream().anyMatch(child -> needsOrder(part, child.name()));
+    boolean releasesToObservers(Vertex vertex, String node) {
+        return releasesByEventTime(new Node(vertex, node))
+                && vertex.subTopology().childrenOf(node).stream().anyMatch(child -> needsOrder(vertex, child.name()));
     }
 
     /** Returns true if a node holds records until event time releases them, and they could be late for a later node. */
-    public boolean releasesToWindows(Part part, String node) {
-        return (isBeforeWindows(part, node) || beforeUnknownReaders.contains(new Node(part, node)))
-                && releasesByEventTime(new Node(part, node));
+    public boolean releasesToWindows(Vertex vertex, String node) {
+        return (isBeforeWindows(vertex, node) || beforeUnknownReaders.contains(new Node(vertex, node)))
+                && releasesByEventTime(new Node(vertex, node));
     }
 
     /** Returns true if stream time waits for the records that a node holds (docs/internals/order.md#holds). */
-    public boolean holdsStreamTime(Part part, TopologyNode node) {
-        return OperatorKind.DELAY.is(node) ? needsOrder(part, node.name()) : releasesToWindows(part, node.name());
+    public boolean holdsStreamTime(Vertex vertex, TopologyNode node) {
+        return OperatorKind.DELAY.is(node) ? needsOrder(vertex, node.name()) : releasesToWindows(vertex, node.name());
     }
 
     /** Returns true if windows are known to follow a node. Only then may an {@link IdleOperator} change its results. */
-    public boolean isBeforeWindows(Part part, String node) {
-        return beforeWindows.contains(new Node(part, node));
+    public boolean isBeforeWindows(Vertex vertex, String node) {
+        return beforeWindows.contains(new Node(vertex, node));
     }
 
     /** Returns true if the results of any node can change when a record is processed at another time than its own. */
@@ -162,7 +162,7 @@ public final class Observers {
         if (!(nodes.get(node) instanceof ProcessorNode processor)) {
             return nodes.get(node) instanceof SourceNode source && source.watermarks() != null;
         }
-        OrderedApplication application = node.part.application();
+        OrderedApplication application = node.vertex.application();
         return application.id().isEmpty()
                 || OperatorKind.TIMERS.is(processor)
                 || (processor.operator().joinsWithTable() && hasVersions(node))
@@ -177,15 +177,15 @@ public final class Observers {
     }
 
     /** Returns the entries with the times of a node and of the windows that wait for it, by application. */
-    public Map<String, Set<String>> awaitingEntries(Part part, String name) {
-        Node holder = new Node(part, name);
+    public Map<String, Set<String>> awaitingEntries(Vertex vertex, String name) {
+        Node holder = new Node(vertex, name);
         Map<String, Set<String>> entries = new HashMap<>();
         nodes.forEach((node, found) -> {
             if (found instanceof ProcessorNode processor
                     && !processor.stores().isEmpty()
                     && (node.equals(holder) || closesByTime(node))
                     && (withSameTimestamps(node).contains(holder) || combinesWithOtherInput(node, holder))) {
-                OrderedApplication application = node.part.application();
+                OrderedApplication application = node.vertex.application();
                 entries.computeIfAbsent(application.id(), any -> new HashSet<>())
                         .addAll(OperatorTimes.postponedEntries(application
                                 .topology()
@@ -209,8 +209,8 @@ public final class Observers {
     }
 
     /** Returns the sources from which the records of a source have their timestamps, or none if that is unknown. */
-    public Map<SourceNode, Part> originsOfTimestamps(Part reader, SourceNode source) {
-        Map<SourceNode, Part> origins = new IdentityHashMap<>();
+    public Map<SourceNode, Vertex> originsOfTimestamps(Vertex reader, SourceNode source) {
+        Map<SourceNode, Vertex> origins = new IdentityHashMap<>();
         for (Node node : withSameTimestamps(new Node(reader, source.name()))) {
             if (!maySetTimestamps(node) && before(node).findAny().isPresent()) {
                 continue;
@@ -218,15 +218,15 @@ public final class Observers {
             if (!(nodes.get(node) instanceof SourceNode origin)) {
                 return Map.of();
             }
-            origins.put(origin, node.part);
+            origins.put(origin, node.vertex);
         }
         return origins;
     }
 
-    /** Returns the inputs of a part whose holds reach an output, also through stores. All are topics of the log. */
-    public Stream<String> inputsBefore(Part part, String output) {
+    /** Returns the inputs of a sub-topology whose holds reach an output, also through stores. All are topics of the log. */
+    public Stream<String> inputsBefore(Vertex vertex, String output) {
         List<Node> sinks =
-                part.sinksOf(output).map(name -> new Node(part, name)).toList();
+                vertex.sinksOf(output).map(name -> new Node(vertex, name)).toList();
         return Reachable.from(
                         sinks,
                         node -> Stream.concat(
@@ -234,12 +234,12 @@ public final class Observers {
                                 stores(node)
                                         .filter(store -> !(nodes.get(node) instanceof ProcessorNode user
                                                 && HoldGraph.ignoresTime(user, store)))
-                                        .flatMap(store -> HoldGraph.usersOf(part.subTopology(), store))
-                                        .map(user -> new Node(part, user.name()))))
+                                        .flatMap(store -> HoldGraph.usersOf(vertex.subTopology(), store))
+                                        .map(user -> new Node(vertex, user.name()))))
                 .stream()
                 .flatMap(node ->
                         nodes.get(node) instanceof SourceNode source ? source.topics().stream() : Stream.empty())
-                .map(part.application()::logTopic);
+                .map(vertex.application()::logTopic);
     }
 
     /** Returns a node, and the nodes before it up to those that may set timestamps. */
@@ -248,7 +248,7 @@ public final class Observers {
     }
 
     private boolean maySetTimestamps(Node node) {
-        return node.part.application().isSummary()
+        return node.vertex.application().isSummary()
                 || (nodes.get(node) instanceof SourceNode source && source.timestampExtractor() != null)
                 || (nodes.get(node) instanceof ProcessorNode processor
                         && processor.operator().isCustom());
@@ -262,8 +262,8 @@ public final class Observers {
      * Returns true for a join whose table has the event times of a source, unless its records have waited and the table has no versions.
      * A row that is newer than its record, or that follows a newer record, then shows that the input is out of order.
      */
-    boolean joinsEventTimes(Part part, String name) {
-        Node join = new Node(part, name);
+    boolean joinsEventTimes(Vertex vertex, String name) {
+        Node join = new Node(vertex, name);
         List<Node> tables =
                 writersOfStores(join).filter(each -> !each.equals(join)).toList();
         return is(join, OperatorKind.STREAM_TABLE_JOIN)
@@ -280,12 +280,12 @@ public final class Observers {
     }
 
     /** Describes the joins with a table whose records are released at a moment that the input does not determine. */
-    List<String> joinsOutOfOrder(Part part) {
-        return part.subTopology().nodes().stream()
+    List<String> joinsOutOfOrder(Vertex vertex) {
+        return vertex.subTopology().nodes().stream()
                 .filter(node -> node instanceof ProcessorNode join
                         && join.operator().joinsWithTable()
                         && !join.stores().isEmpty())
-                .map(join -> new Node(part, join.name()))
+                .map(join -> new Node(vertex, join.name()))
                 .filter(join -> !hasVersions(join))
                 .flatMap(
                         join -> Reachable.from(before(join).toList(), this::before).stream()
@@ -300,17 +300,17 @@ public final class Observers {
     private boolean leavesOrder(Node node) {
         return nodes.get(node) instanceof ProcessorNode processor
                 && (processor.operator().kind() == OperatorKind.DELAY
-                        || (releasesByEventTime(node) && dependsOnArrival(node.part)));
+                        || (releasesByEventTime(node) && dependsOnArrival(node.vertex)));
     }
 
     /** Returns true if the moment at which time advances depends on when records arrive. */
-    private boolean dependsOnArrival(Part part) {
-        return graph.watermarkBoundMs(part) >= 0 || part.application().waitMs() != 0;
+    private boolean dependsOnArrival(Vertex vertex) {
+        return graph.watermarkBoundMs(vertex) >= 0 || vertex.application().waitMs() != 0;
     }
 
     boolean releasesByEventTime(Node node) {
         return stores(node)
-                .anyMatch(store -> node.part
+                .anyMatch(store -> node.vertex
                                 .application()
                                 .topology()
                                 .storeSerdes(store.name())
@@ -319,7 +319,7 @@ public final class Observers {
     }
 
     Stream<StoreSpec> stores(Node node) {
-        return node.part.subTopology().stores().stream()
+        return node.vertex.subTopology().stores().stream()
                 .filter(store -> nodes.get(node) instanceof ProcessorNode processor
                         && processor.stores().contains(store.name()));
     }
@@ -374,10 +374,10 @@ public final class Observers {
 
     /** Behind a repartitioning, one task has all records of a key, so a consumer or {@code foreach} can see their order. */
     private boolean endsRepartitionedStream(Node node) {
-        OrderedApplication application = node.part.application();
+        OrderedApplication application = node.vertex.application();
         boolean isLast = nodes.get(node) instanceof SinkNode sink
                 ? !application.topology().isRepartition(sink.topic())
-                : node.part.subTopology().childrenOf(node.name).isEmpty();
+                : node.vertex.subTopology().childrenOf(node.name).isEmpty();
         return isLast
                 && Reachable.from(List.of(node), each -> keepsState(each) ? Stream.empty() : parents(each)).stream()
                         .anyMatch(this::isRepartitioned);
@@ -390,7 +390,7 @@ public final class Observers {
     }
 
     private boolean movesKeys(Node node) {
-        OrderedApplication application = node.part.application();
+        OrderedApplication application = node.vertex.application();
         if (nodes.get(node) instanceof SinkNode sink) {
             return application.isSummary() || application.topology().isRepartition(sink.topic());
         }
@@ -422,7 +422,7 @@ public final class Observers {
     Stream<Node> before(Node node) {
         if (nodes.get(node) instanceof SourceNode source) {
             return source.topics().stream()
-                    .map(node.part.application()::logTopic)
+                    .map(node.vertex.application()::logTopic)
                     .flatMap(this::sinks);
         }
         return parents(node);
@@ -431,19 +431,20 @@ public final class Observers {
     private Stream<Node> parents(Node node) {
         return Stream.ofNullable(nodes.get(node))
                 .flatMap(each -> each.parents().stream())
-                .map(name -> new Node(node.part, name));
+                .map(name -> new Node(node.vertex, name));
     }
 
     private Stream<Node> sinks(String topic) {
-        return graph.writers(topic).stream().flatMap(part -> part.sinksOf(topic).map(name -> new Node(part, name)));
+        return graph.writers(topic).stream()
+                .flatMap(vertex -> vertex.sinksOf(topic).map(name -> new Node(vertex, name)));
     }
 
     /** All sources of a task advance its watermark, and the stream time of its processors. */
     private Stream<Node> clockSources(Node node) {
         boolean seesTaskTime = nodes.get(node) instanceof ProcessorNode processor
-                && (processor.operator().isCustom() || graph.watermarkBoundMs(node.part) >= 0);
+                && (processor.operator().isCustom() || graph.watermarkBoundMs(node.vertex) >= 0);
         return seesTaskTime
-                ? node.part.subTopology().sources().stream().map(source -> new Node(node.part, source.name()))
+                ? node.vertex.subTopology().sources().stream().map(source -> new Node(node.vertex, source.name()))
                 : Stream.empty();
     }
 
@@ -451,8 +452,8 @@ public final class Observers {
         List<String> stores = nodes.get(node) instanceof ProcessorNode processor ? processor.stores() : List.of();
         return stores.isEmpty()
                 ? Stream.empty()
-                : node.part.subTopology().nodes().stream()
+                : node.vertex.subTopology().nodes().stream()
                         .filter(other -> other instanceof ProcessorNode user && user.mayWrite(stores))
-                        .map(other -> new Node(node.part, other.name()));
+                        .map(other -> new Node(node.vertex, other.name()));
     }
 }

@@ -3,7 +3,7 @@ package io.splashdam.streams.engine.plan.order;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.order.Sequencer;
 import io.splashdam.streams.engine.order.WriterHeader;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -40,7 +40,7 @@ public final class OrderPlan {
     private final HoldGraph holds;
     private final InputHoldPlan inputHolds;
     private final int applicationNumber;
-    private final Map<Integer, Part> parts = new HashMap<>();
+    private final Map<Integer, Vertex> vertices = new HashMap<>();
     private final Map<Integer, CallStages> stages = new HashMap<>();
     private final Set<Integer> ordered = new HashSet<>();
     private final Set<Integer> sequenced = new HashSet<>();
@@ -67,18 +67,18 @@ public final class OrderPlan {
         this.observers = new Observers(graph, chain);
         this.inputHolds = new InputHoldPlan(graph, observers);
         this.applicationNumber = applicationId.hashCode() & 0xff_ffff;
-        graph.partsOf(applicationId)
-                .forEach(part -> parts.put(part.subTopology().id(), part));
-        this.topics = new OrderedTopics(graph, observers, chain, parts.values(), isLocal);
+        graph.verticesOf(applicationId)
+                .forEach(vertex -> vertices.put(vertex.subTopology().id(), vertex));
+        this.topics = new OrderedTopics(graph, observers, chain, vertices.values(), isLocal);
         warnings.addAll(topics.warnings());
-        parts.values().forEach(this::findPositionedOutputs);
-        parts.values().forEach(part -> warnings.addAll(observers.joinsOutOfOrder(part)));
-        for (Part part : parts.values()) {
-            if (!stages.containsKey(part.subTopology().id())) {
-                planTogether(isLocal ? graph.connected(part) : List.of(part), isLocal);
+        vertices.values().forEach(this::findPositionedOutputs);
+        vertices.values().forEach(vertex -> warnings.addAll(observers.joinsOutOfOrder(vertex)));
+        for (Vertex vertex : vertices.values()) {
+            if (!stages.containsKey(vertex.subTopology().id())) {
+                planTogether(isLocal ? graph.connected(vertex) : List.of(vertex), isLocal);
             }
         }
-        this.holds = new HoldGraph(graph, timed.isEmpty() ? List.of() : parts.values());
+        this.holds = new HoldGraph(graph, timed.isEmpty() ? List.of() : vertices.values());
     }
 
     /** Returns the plan of an application that is not part of a pipeline. */
@@ -86,7 +86,7 @@ public final class OrderPlan {
         return new OrderPlan(applicationId, isLocal, List.of(new OrderedApplication(applicationId, topology, isLocal)));
     }
 
-    private void findPositionedOutputs(Part writer) {
+    private void findPositionedOutputs(Vertex writer) {
         writer.subTopology().sinks().forEach(sink -> {
             String topic = sink.topic();
             if (isOrderedForOthers(writer.application(), writer.application().logTopic(topic))
@@ -102,14 +102,16 @@ public final class OrderPlan {
     }
 
     /** Plans sub-topologies that take their records in one order. */
-    private void planTogether(Collection<Part> together, boolean isLocal) {
+    private void planTogether(Collection<Vertex> together, boolean isLocal) {
         ProcessorTopology topology = together.iterator().next().application().topology();
-        List<SubTopology> all = together.stream().map(Part::subTopology).toList();
+        List<SubTopology> all = together.stream().map(Vertex::subTopology).toList();
         Set<String> orderedNodes = all.stream()
-                .flatMap(part -> part.nodes().stream().map(node -> node.name()).filter(node -> needsOrder(part, node)))
+                .flatMap(subTopology -> subTopology.nodes().stream()
+                        .map(node -> node.name())
+                        .filter(node -> needsOrder(subTopology, node)))
                 .collect(Collectors.toSet());
         Map<Boolean, Set<String>> written = all.stream()
-                .flatMap(part -> part.sinks().stream())
+                .flatMap(subTopology -> subTopology.sinks().stream())
                 .map(sink -> sink.topic())
                 .collect(Collectors.partitioningBy(
                         topic -> isLocal && topology.isRepartition(topic), Collectors.toSet()));
@@ -133,57 +135,57 @@ public final class OrderPlan {
                 && exchanges.size() <= 1
                 && all.stream().noneMatch(SubTopology::hasExpiry);
         ExchangeOrder exchangeOrder = new ExchangeOrder(together, exchanges, observers, topics, allowsBatches);
-        for (SubTopology part : all) {
-            stages.put(part.id(), calls);
-            exchangeOrders.put(part.id(), exchangeOrder);
+        for (SubTopology subTopology : all) {
+            stages.put(subTopology.id(), calls);
+            exchangeOrders.put(subTopology.id(), exchangeOrder);
             if (!orderedNodes.isEmpty()) {
-                ordered.add(part.id());
+                ordered.add(subTopology.id());
             }
             if (isSequenced) {
-                sequenced.add(part.id());
+                sequenced.add(subTopology.id());
             }
             if (isTimed) {
-                timed.add(part.id());
+                timed.add(subTopology.id());
             }
             if (isBehindHolders) {
-                behindHolders.add(part.id());
+                behindHolders.add(subTopology.id());
             }
         }
     }
 
-    /** Returns true if a part of any application commits a {@link WriterTime} for each topic that it writes with positions. */
-    public boolean commitsTimes(Part part) {
-        return isBehindHolders(part)
-                || inputHolds.reaches(part)
-                || part.subTopology().hasTimers();
+    /** Returns true if a sub-topology of any application commits a {@link WriterTime} for each topic that it writes with positions. */
+    public boolean commitsTimes(Vertex vertex) {
+        return isBehindHolders(vertex)
+                || inputHolds.reaches(vertex)
+                || vertex.subTopology().hasTimers();
     }
 
-    /** Returns true if a part of any application has watermarks or held records before it, and not only the holds of inputs. */
-    public boolean isBehindHolders(Part part) {
+    /** Returns true if a sub-topology of any application has watermarks or held records before it, and not only the holds of inputs. */
+    public boolean isBehindHolders(Vertex vertex) {
         // A separately started application need not know all applications before it.
-        return part.application().isSummary()
-                ? limitsTime(part)
-                : graph.upstream(part).stream().anyMatch(this::limitsTime);
+        return vertex.application().isSummary()
+                ? limitsTime(vertex)
+                : graph.upstream(vertex).stream().anyMatch(this::limitsTime);
     }
 
     /** Returns the hash that the tasks commit, or {@link Lineage#NONE} if none of them has times to commit. */
     public long lineage() {
         return timed.isEmpty()
                 ? Lineage.NONE
-                : part(timed.iterator().next()).application().lineage();
+                : vertex(timed.iterator().next()).application().lineage();
     }
 
-    /** Returns true if a part has watermarks, or a node whose records later operators wait for. */
-    private boolean limitsTime(Part part) {
-        return part.subTopology().sources().stream().anyMatch(source -> source.watermarks() != null)
-                || part.subTopology().nodes().stream().anyMatch(node -> observers.holdsStreamTime(part, node));
+    /** Returns true if a sub-topology has watermarks, or a node whose records later operators wait for. */
+    private boolean limitsTime(Vertex vertex) {
+        return vertex.subTopology().sources().stream().anyMatch(source -> source.watermarks() != null)
+                || vertex.subTopology().nodes().stream().anyMatch(node -> observers.holdsStreamTime(vertex, node));
     }
 
     /** Returns true if a node advances to its postponed stream time as soon as the holds before it end (docs/internals/order.md#holds). */
     public boolean catchesUp(int subTopology, TopologyNode node) {
         return isTimed(subTopology)
                 && watermarkBoundMs(subTopology) < 0
-                && new Upstream(part(subTopology).application().topology()).hasWindows(node);
+                && new Upstream(vertex(subTopology).application().topology()).hasWindows(node);
     }
 
     /** Requires a sub-topology that {@link #isTimed}. */
@@ -222,9 +224,9 @@ public final class OrderPlan {
 
     /** See {@link Upstream#sourcesThatMeetBehindHolders}. */
     public List<Set<SourceNode>> sourcesThatMeetBehindHolders() {
-        return parts.values().stream()
+        return vertices.values().stream()
                 .findAny()
-                .map(part -> new Upstream(part.application().topology())
+                .map(vertex -> new Upstream(vertex.application().topology())
                         .sourcesThatMeetBehindHolders(
                                 chain.hasWindowsBehind() ? this::namesWriters : this::hasPositions))
                 .orElse(List.of());
@@ -242,25 +244,27 @@ public final class OrderPlan {
     /** Returns how the partitions of a topic hold time for a source, or null if they do not. */
     public @Nullable InputWait inputWait(int subTopology, SourceNode source, String topic) {
         return isTimed(subTopology)
-                        && !part(subTopology).application().topology().isRepartition(topic)
-                ? inputHolds.of(part(subTopology), source, awaitedWriters(topic))
+                        && !vertex(subTopology).application().topology().isRepartition(topic)
+                ? inputHolds.of(vertex(subTopology), source, awaitedWriters(topic))
                 : null;
     }
 
     /** Returns the {@linkplain OrderedApplication#waitMs wait} of the application that has a sub-topology. */
     public long waitMs(int subTopology) {
-        return parts.containsKey(subTopology) ? part(subTopology).application().waitMs() : 0;
+        return vertices.containsKey(subTopology)
+                ? vertex(subTopology).application().waitMs()
+                : 0;
     }
 
     /** Returns true if the holds of inputs can reach the windows of a sub-topology. */
     public boolean hasInputHolds(int subTopology) {
-        return isTimed(subTopology) && inputHolds.reaches(part(subTopology));
+        return isTimed(subTopology) && inputHolds.reaches(vertex(subTopology));
     }
 
     /** Returns true if a join has to report the records that are older than its table, because no window finds them late. */
     public boolean reportsOlderRecords(int subTopology, String join) {
-        Part part = parts.get(subTopology);
-        return part != null && part.application().waitMs() != 0 && observers.joinsEventTimes(part, join);
+        Vertex vertex = vertices.get(subTopology);
+        return vertex != null && vertex.application().waitMs() != 0 && observers.joinsEventTimes(vertex, join);
     }
 
     /** Returns true if the wait of an input of the pipeline delays output, such as final results. */
@@ -268,8 +272,8 @@ public final class OrderPlan {
         return inputHolds.delaysOutput();
     }
 
-    private boolean merges(Part part) {
-        return part.subTopology().sources().stream()
+    private boolean merges(Vertex vertex) {
+        return vertex.subTopology().sources().stream()
                 .flatMap(source -> source.topics().stream())
                 .anyMatch(topics::isMerged);
     }
@@ -301,14 +305,14 @@ public final class OrderPlan {
 
     /** Returns true if other tasks can observe in which order the tasks of a node release their records at the end of the input. */
     public boolean endsTaskByTask(int subTopology, String node) {
-        return isSequenced(subTopology) && observers.releasesToObservers(part(subTopology), node);
+        return isSequenced(subTopology) && observers.releasesToObservers(vertex(subTopology), node);
     }
 
     /** Returns true if windows or joins wait for records that event time releases in this application. */
     public boolean hasHoldsBeforeWindows() {
-        return parts.values().stream()
-                .anyMatch(part -> part.subTopology().nodes().stream()
-                        .anyMatch(node -> observers.releasesToWindows(part, node.name())));
+        return vertices.values().stream()
+                .anyMatch(vertex -> vertex.subTopology().nodes().stream()
+                        .anyMatch(node -> observers.releasesToWindows(vertex, node.name())));
     }
 
     /** Returns true if any task has watermarks, held records or an input that holds time before it. */
@@ -328,7 +332,7 @@ public final class OrderPlan {
 
     /** See {@link PipelineGraph#watermarkBoundMs}. */
     public long watermarkBoundMs(int subTopology) {
-        return parts.containsKey(subTopology) ? graph.watermarkBoundMs(part(subTopology)) : -1;
+        return vertices.containsKey(subTopology) ? graph.watermarkBoundMs(vertex(subTopology)) : -1;
     }
 
     /** Returns true if the reader of a topic gets watermarks from its writers. */
@@ -338,46 +342,46 @@ public final class OrderPlan {
                         writer.application().topology().isRepartition(topic) && graph.watermarkBoundMs(writer) >= 0);
     }
 
-    /** Returns true if a part of this application gets watermarks through the log, and commits them for later parts. */
-    public boolean relaysWatermarks(Part part) {
-        return parts.containsValue(part)
-                && !graph.isInCycle(part)
-                && part.subTopology().sources().stream()
+    /** Returns true if a sub-topology of this application gets watermarks through the log, and commits them for later sub-topologies. */
+    public boolean relaysWatermarks(Vertex vertex) {
+        return vertices.containsValue(vertex)
+                && !graph.isInCycle(vertex)
+                && vertex.subTopology().sources().stream()
                         .flatMap(source -> source.topics().stream())
                         .anyMatch(this::passesWatermarks)
-                && part.subTopology().sinks().stream()
+                && vertex.subTopology().sinks().stream()
                         .anyMatch(sink -> hasPositions(sink.topic()) && passesWatermarks(sink.topic()));
     }
 
     /** Returns the sub-topologies whose records reach a repartition topic without another topic in between. */
     public Set<Integer> before(String repartition) {
-        return parts.values().stream()
-                .filter(part -> part.subTopology().sinks().stream()
+        return vertices.values().stream()
+                .filter(vertex -> vertex.subTopology().sinks().stream()
                         .anyMatch(sink -> sink.topic().equals(repartition)))
-                .flatMap(part -> graph.repartitionedInto(part).stream())
-                .map(part -> part.subTopology().id())
+                .flatMap(vertex -> graph.repartitionedInto(vertex).stream())
+                .map(vertex -> vertex.subTopology().id())
                 .collect(Collectors.toSet());
     }
 
     /** Returns what happens to the updates of a sub-topology's tables, or nothing for the order of arrival. */
     public Optional<TableUpdates> updates(int subTopology) {
-        return Optional.ofNullable(parts.get(subTopology)).map(part -> new TableUpdates(this, part));
+        return Optional.ofNullable(vertices.get(subTopology)).map(vertex -> new TableUpdates(this, vertex));
     }
 
     /** See {@link TableUpdates#describe}. */
-    public String describeUpdates(SubTopology part, TopologyNode node) {
-        return updates(part.id()).map(updates -> updates.describe(node)).orElse("");
+    public String describeUpdates(SubTopology subTopology, TopologyNode node) {
+        return updates(subTopology.id()).map(updates -> updates.describe(node)).orElse("");
     }
 
     /** Returns true if a node, or one behind it, can observe the order and the number of its records. */
-    public boolean needsOrder(SubTopology part, String node) {
-        Part own = parts.get(part.id());
+    public boolean needsOrder(SubTopology subTopology, String node) {
+        Vertex own = vertices.get(subTopology.id());
         return own != null && observers.needsOrder(own, node);
     }
 
     /** Returns false if the pipeline and its known readers have no windows, joins of streams or other operators with time. */
     public boolean usesTime() {
-        return parts.isEmpty() || chain.hasWindowsBehind() || observers.usesTime();
+        return vertices.isEmpty() || chain.hasWindowsBehind() || observers.usesTime();
     }
 
     public CallStages stages(int subTopology) {
@@ -385,21 +389,21 @@ public final class OrderPlan {
     }
 
     /** Returns the writers whose records the reader of a topic merges. Without any, it is read like a source. */
-    public List<Part> awaitedWriters(String topic) {
+    public List<Vertex> awaitedWriters(String topic) {
         return topics.awaitedWriters(topic);
     }
 
     /** Returns the sub-topologies of all applications for whose progress records may wait. */
-    public Set<Part> upstream() {
+    public Set<Vertex> upstream() {
         return topics.upstream();
     }
 
     /** Returns the sub-topologies whose records are merged with those of other tasks, here or later. */
-    public Set<Part> merged() {
-        return parts.values().stream()
+    public Set<Vertex> merged() {
+        return vertices.values().stream()
                 .filter(this::merges)
-                .flatMap(part -> graph.upstream(part).stream())
-                .filter(part -> !isFound(part))
+                .flatMap(vertex -> graph.upstream(vertex).stream())
+                .filter(vertex -> !isFound(vertex))
                 .collect(Collectors.toSet());
     }
 
@@ -414,8 +418,8 @@ public final class OrderPlan {
     }
 
     /** Returns true if a writer of a topic has claimed it; see {@link WriterHeader}. */
-    public boolean claims(Part writer, String topic) {
-        Set<String> claimed = parts.containsValue(writer) && !hasPositions(topic)
+    public boolean claims(Vertex writer, String topic) {
+        Set<String> claimed = vertices.containsValue(writer) && !hasPositions(topic)
                 ? chain.claimed()
                 : writer.application().claimed();
         return claimed.contains(topic) && writer.isFirstWriter(topic);
@@ -426,8 +430,8 @@ public final class OrderPlan {
         return chain.hasWindowsBehind();
     }
 
-    public boolean isFound(Part part) {
-        return isFound(part.application().id());
+    public boolean isFound(Vertex vertex) {
+        return isFound(vertex.application().id());
     }
 
     /** Returns true if an application is known only from its announcement, so that waits for it are limited. */
@@ -456,7 +460,8 @@ public final class OrderPlan {
 
     /** Returns what a sink adds to the depth of the positions that it writes. */
     public int addedDepth(int subTopology, String topic) {
-        return level(subTopology) + Depths.steps(part(subTopology).application().topology(), topic);
+        return level(subTopology)
+                + Depths.steps(vertex(subTopology).application().topology(), topic);
     }
 
     /** Returns true if these tasks, or those that they are merged with, can read several results of one source record. */
@@ -475,10 +480,10 @@ public final class OrderPlan {
 
     /** Returns true if an operator may observe in which order different paths deliver the results of one record. */
     public boolean observesPaths() {
-        return ordered.stream().map(this::part).anyMatch(graph::hasSeveralPaths);
+        return ordered.stream().map(this::vertex).anyMatch(graph::hasSeveralPaths);
     }
 
-    public Part part(int subTopology) {
-        return Objects.requireNonNull(parts.get(subTopology));
+    public Vertex vertex(int subTopology) {
+        return Objects.requireNonNull(vertices.get(subTopology));
     }
 }

@@ -1,6 +1,6 @@
 package io.splashdam.streams.engine.plan.order;
 
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.topology.SourceNode;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,35 +20,35 @@ final class OrderedTopics {
     private final PipelineGraph graph;
     private final Observers observers;
     private final Chain chain;
-    private final Collection<Part> parts;
-    private final Map<String, List<Part>> awaitedWriters = new HashMap<>();
+    private final Collection<Vertex> vertices;
+    private final Map<String, List<Vertex>> awaitedWriters = new HashMap<>();
     private final Map<Integer, Set<String>> returning = new HashMap<>();
     private final SortedSet<String> conflicts = new TreeSet<>();
     private final SortedSet<String> warnings = new TreeSet<>();
 
-    OrderedTopics(PipelineGraph graph, Observers observers, Chain chain, Collection<Part> parts, boolean isLocal) {
+    OrderedTopics(PipelineGraph graph, Observers observers, Chain chain, Collection<Vertex> vertices, boolean isLocal) {
         this.graph = graph;
         this.observers = observers;
         this.chain = chain;
-        this.parts = parts;
-        for (Part part : parts) {
-            findAwaitedWriters(part, isLocal);
-            returning.put(part.subTopology().id(), findReturning(part));
+        this.vertices = vertices;
+        for (Vertex vertex : vertices) {
+            findAwaitedWriters(vertex, isLocal);
+            returning.put(vertex.subTopology().id(), findReturning(vertex));
         }
     }
 
-    private void findAwaitedWriters(Part reader, boolean isLocal) {
+    private void findAwaitedWriters(Vertex reader, boolean isLocal) {
         OrderedApplication own = reader.application();
         for (SourceNode source : reader.subTopology().sources()) {
             for (String topic : source.topics()) {
                 boolean isTogether = isLocal && !own.topology().isRepartition(topic);
 
-                List<Part> writers = needsPositions(reader, source, topic)
+                List<Vertex> writers = needsPositions(reader, source, topic)
                         ? graph.awaitable(own.logTopic(topic), reader, isTogether)
                         : List.of();
                 // A table keeps the last value in the log, also if a second application writes all times again.
                 if (own.topology().isReadAsTable(reader.subTopology(), source)
-                        && writers.stream().map(Part::application).distinct().count() > 1) {
+                        && writers.stream().map(Vertex::application).distinct().count() > 1) {
                     writers = writers.stream().filter(each -> !isFound(each)).toList();
                 }
                 if (!writers.isEmpty()) {
@@ -64,7 +64,7 @@ final class OrderedTopics {
     }
 
     /** Notes it if a topic of the log does not give its reader the order that it needs. */
-    private void checkOrder(Part reader, SourceNode source, String topic) {
+    private void checkOrder(Vertex reader, SourceNode source, String topic) {
         String inLog = reader.application().logTopic(topic);
         if (graph.leadsBack(inLog, reader)) {
             conflicts.add("the records of " + topic
@@ -83,34 +83,34 @@ final class OrderedTopics {
                     + " of reading the topic, or repartition() the other input of the join or merge");
         } else {
             boolean hasCycle =
-                    parts.stream().anyMatch(part -> !findReturning(part).isEmpty());
+                    vertices.stream().anyMatch(vertex -> !findReturning(vertex).isEmpty());
             conflicts.add("topic " + topic
                     + " connects tasks that exchange records in memory. Use repartition() instead of reading the topic"
                     + (hasCycle ? "" : ", or set exchange=packed"));
         }
     }
 
-    private boolean hasLoop(Part part) {
-        return part.subTopology().sources().stream().anyMatch(source -> observers.isInLoop(part, source));
+    private boolean hasLoop(Vertex vertex) {
+        return vertex.subTopology().sources().stream().anyMatch(source -> observers.isInLoop(vertex, source));
     }
 
-    private Set<String> findReturning(Part part) {
-        return graph.repartitionCycle(part).stream()
+    private Set<String> findReturning(Vertex vertex) {
+        return graph.repartitionCycle(vertex).stream()
                 .flatMap(reader -> reader.subTopology().sources().stream()
                         .filter(source -> observers.needsOrder(reader, source.name()))
                         .flatMap(source -> source.topics().stream())
-                        .filter(topic -> graph.leadsBack(part.application().logTopic(topic), reader)))
+                        .filter(topic -> graph.leadsBack(vertex.application().logTopic(topic), reader)))
                 .collect(Collectors.toSet());
     }
 
     /** A store that is restored from its input needs the order of the log. */
-    private boolean needsPositions(Part reader, SourceNode source, String topic) {
+    private boolean needsPositions(Vertex reader, SourceNode source, String topic) {
         return observers.needsOrder(reader, source.name())
                 && reader.subTopology().stores().stream().noneMatch(store -> topic.equals(store.sourceTopic()));
     }
 
-    private boolean isFound(Part part) {
-        return chain.hasWriter(part.application().id());
+    private boolean isFound(Vertex vertex) {
+        return chain.hasWriter(vertex.application().id());
     }
 
     /** Returns true if another application than its writer needs the order of a topic, which has its name in the log. */
@@ -129,15 +129,15 @@ final class OrderedTopics {
     }
 
     /** Returns the writers whose records the reader of a topic merges. Without any, it is read like a source. */
-    List<Part> awaitedWriters(String topic) {
+    List<Vertex> awaitedWriters(String topic) {
         return awaitedWriters.getOrDefault(topic, List.of());
     }
 
     /** Returns the sub-topologies of all applications for whose progress records may wait. */
-    Set<Part> upstream() {
+    Set<Vertex> upstream() {
         return awaitedWriters.values().stream()
                 .flatMap(List::stream)
-                .flatMap(part -> graph.upstream(part).stream())
+                .flatMap(vertex -> graph.upstream(vertex).stream())
                 .collect(Collectors.toSet());
     }
 

@@ -22,20 +22,20 @@ import java.util.stream.Stream;
 public final class PipelineGraph {
     public static final int PARTITION_BITS = 20;
 
-    private final List<Part> parts = new ArrayList<>();
-    private final Map<String, List<Part>> writers = new HashMap<>();
-    private final Map<String, List<Part>> readers = new HashMap<>();
-    private final Map<Part, Set<Part>> upstream = new HashMap<>();
+    private final List<Vertex> vertices = new ArrayList<>();
+    private final Map<String, List<Vertex>> writers = new HashMap<>();
+    private final Map<String, List<Vertex>> readers = new HashMap<>();
+    private final Map<Vertex, Set<Vertex>> upstream = new HashMap<>();
 
-    /** The parts, each moved behind those that repartition into it. A loop is thus cut at a topic of the user. */
-    private final List<Part> forward;
+    /** The sub-topologies, each moved behind those that repartition into it. A loop is thus cut at a topic of the user. */
+    private final List<Vertex> forward;
 
     /** A sub-topology of an application. Each exists once. */
-    public static final class Part {
+    public static final class Vertex {
         private final OrderedApplication application;
         private final SubTopology subTopology;
 
-        private Part(OrderedApplication application, SubTopology subTopology) {
+        private Vertex(OrderedApplication application, SubTopology subTopology) {
             this.application = application;
             this.subTopology = subTopology;
         }
@@ -60,7 +60,7 @@ public final class PipelineGraph {
             return application.marked().contains(topic) ? -writer(partition) : writer(partition);
         }
 
-        /** Returns true if this is the first part of its application that writes a topic. Only that part can claim it. */
+        /** Returns true if this is the first sub-topology of its application that writes a topic. Only that sub-topology can claim it. */
         boolean isFirstWriter(String topic) {
             return application.topology().subTopologies().stream()
                     .filter(other -> other.id() < subTopology.id())
@@ -75,7 +75,7 @@ public final class PipelineGraph {
                     .toList();
         }
 
-        /** Returns the topics that the part reads from the log. */
+        /** Returns the topics that the sub-topology reads from the log. */
         public List<String> inputsInLog() {
             return inputs().stream().filter(application::readsFromLog).toList();
         }
@@ -106,134 +106,135 @@ public final class PipelineGraph {
                 .sorted(Comparator.comparing(OrderedApplication::id))
                 .toList()) {
             for (SubTopology subTopology : application.topology().subTopologies()) {
-                Part part = new Part(application, subTopology);
-                parts.add(part);
-                part.inputs().forEach(topic -> add(readers, topic, part));
-                part.outputs().forEach(topic -> add(writers, topic, part));
+                Vertex vertex = new Vertex(application, subTopology);
+                vertices.add(vertex);
+                vertex.inputs().forEach(topic -> add(readers, topic, vertex));
+                vertex.outputs().forEach(topic -> add(writers, topic, vertex));
             }
         }
-        parts.forEach(part -> upstream.put(part, Reachable.from(List.of(part), this::writersOf)));
-        Map<Part, List<Integer>> before = new HashMap<>();
-        parts.forEach(part -> before.put(
-                part, repartitionedInto(part).stream().map(parts::indexOf).toList()));
+        vertices.forEach(vertex -> upstream.put(vertex, Reachable.from(List.of(vertex), this::writersOf)));
+        Map<Vertex, List<Integer>> before = new HashMap<>();
+        vertices.forEach(vertex -> before.put(
+                vertex,
+                repartitionedInto(vertex).stream().map(vertices::indexOf).toList()));
         Comparator<List<Integer>> byLast = Comparator.comparing(indexes -> Collections.max(indexes));
-        this.forward = parts.stream()
+        this.forward = vertices.stream()
                 .sorted(Comparator.comparing(
-                        part -> before.getOrDefault(part, List.of()), byLast.thenComparing(List::size)))
+                        vertex -> before.getOrDefault(vertex, List.of()), byLast.thenComparing(List::size)))
                 .toList();
     }
 
-    private static void add(Map<String, List<Part>> byTopic, String topic, Part part) {
-        byTopic.computeIfAbsent(topic, any -> new ArrayList<>()).add(part);
+    private static void add(Map<String, List<Vertex>> byTopic, String topic, Vertex vertex) {
+        byTopic.computeIfAbsent(topic, any -> new ArrayList<>()).add(vertex);
     }
 
-    /** Returns the task that has a {@link Part#writer} number, such as "task 0_2 of application shop", or else "". */
+    /** Returns the task that has a {@link Vertex#writer} number, such as "task 0_2 of application shop", or else "". */
     public String describeWriter(long writer) {
         int partition = (int) (writer & ((1 << PARTITION_BITS) - 1));
-        return partOf(writer)
-                .map(part ->
-                        "task " + part.subTopology.id() + "_" + partition + " of application " + part.application.id())
+        return vertexOf(writer)
+                .map(vertex -> "task " + vertex.subTopology.id() + "_" + partition + " of application "
+                        + vertex.application.id())
                 .orElse("");
     }
 
-    /** Returns the part whose task has a {@link Part#writer} number. */
-    public Optional<Part> partOf(long writer) {
-        return parts.stream()
-                .filter(part -> part.writer(0) >> PARTITION_BITS == writer >> PARTITION_BITS)
+    /** Returns the sub-topology whose task has a {@link Vertex#writer} number. */
+    public Optional<Vertex> vertexOf(long writer) {
+        return vertices.stream()
+                .filter(vertex -> vertex.writer(0) >> PARTITION_BITS == writer >> PARTITION_BITS)
                 .findFirst();
     }
 
-    /** Returns the parts of one application. */
-    public List<Part> partsOf(String applicationId) {
-        return parts.stream()
-                .filter(part -> part.application.id().equals(applicationId))
+    /** Returns the sub-topologies of one application. */
+    public List<Vertex> verticesOf(String applicationId) {
+        return vertices.stream()
+                .filter(vertex -> vertex.application.id().equals(applicationId))
                 .toList();
     }
 
-    List<Part> parts() {
-        return parts;
+    List<Vertex> vertices() {
+        return vertices;
     }
 
-    public List<Part> writers(String topic) {
+    public List<Vertex> writers(String topic) {
         return writers.getOrDefault(topic, List.of());
     }
 
-    List<Part> readers(String topic) {
+    List<Vertex> readers(String topic) {
         return readers.getOrDefault(topic, List.of());
     }
 
-    private Stream<Part> writersOf(Part reader) {
+    private Stream<Vertex> writersOf(Vertex reader) {
         return reader.inputs().stream().flatMap(topic -> writers(topic).stream());
     }
 
-    /** Returns a part and all parts whose records reach it. */
-    public Set<Part> upstream(Part part) {
-        return upstream.getOrDefault(part, Set.of());
+    /** Returns a sub-topology and all sub-topologies whose records reach it. */
+    public Set<Vertex> upstream(Vertex vertex) {
+        return upstream.getOrDefault(vertex, Set.of());
     }
 
-    /** Returns a part and the others through which its records come back to it. */
-    public List<Part> cycle(Part part) {
-        return upstream(part).stream()
-                .filter(other -> upstream(other).contains(part))
+    /** Returns a sub-topology and the others through which its records come back to it. */
+    public List<Vertex> cycle(Vertex vertex) {
+        return upstream(vertex).stream()
+                .filter(other -> upstream(other).contains(vertex))
                 .toList();
     }
 
-    /** Returns the greatest out-of-orderness of the watermarks that reach a part, or -1 if it uses stream time. */
-    public long watermarkBoundMs(Part part) {
-        return repartitionedInto(part).stream()
+    /** Returns the greatest out-of-orderness of the watermarks that reach a sub-topology, or -1 if it uses stream time. */
+    public long watermarkBoundMs(Vertex vertex) {
+        return repartitionedInto(vertex).stream()
                 .flatMap(each -> each.subTopology.sources().stream())
                 .flatMap(source -> Stream.ofNullable(source.watermarks()))
                 .mapToLong(Watermarks::outOfOrdernessMs)
                 .reduce(-1, Math::max);
     }
 
-    /** Returns a part, and those whose records reach it through repartition topics only. */
-    public Set<Part> repartitionedInto(Part part) {
+    /** Returns a sub-topology, and those whose records reach it through repartition topics only. */
+    public Set<Vertex> repartitionedInto(Vertex vertex) {
         return Reachable.from(
-                List.of(part),
+                List.of(vertex),
                 each -> each.inputs().stream()
                         .filter(each.application::isRepartition)
                         .flatMap(topic -> writers(topic).stream()));
     }
 
-    /** Returns a part and the others through which repartition topics lead its records back to it. */
-    List<Part> repartitionCycle(Part part) {
-        return cycle(part).stream()
-                .filter(other -> repartitionedInto(other).contains(part)
-                        && repartitionedInto(part).contains(other))
+    /** Returns a sub-topology and the others through which repartition topics lead its records back to it. */
+    List<Vertex> repartitionCycle(Vertex vertex) {
+        return cycle(vertex).stream()
+                .filter(other -> repartitionedInto(other).contains(vertex)
+                        && repartitionedInto(vertex).contains(other))
                 .toList();
     }
 
     /** Returns true for a repartition topic within the {@link #repartitionCycle} of its reader. */
-    boolean leadsBack(String topic, Part reader) {
+    boolean leadsBack(String topic, Vertex reader) {
         return reader.application.isRepartition(topic)
                 && !Collections.disjoint(writers(topic), repartitionCycle(reader));
     }
 
-    /** Returns the parts that repartition topics connect with a part. With {@code exchange=local} they advance together. */
-    Set<Part> connected(Part part) {
-        return Reachable.from(List.of(part), this::neighbors);
+    /** Returns the sub-topologies that repartition topics connect with a sub-topology. With {@code exchange=local} they advance together. */
+    Set<Vertex> connected(Vertex vertex) {
+        return Reachable.from(List.of(vertex), this::neighbors);
     }
 
-    private Stream<Part> neighbors(Part part) {
-        return Stream.concat(part.inputs().stream(), part.outputs().stream())
-                .filter(part.application::isRepartition)
+    private Stream<Vertex> neighbors(Vertex vertex) {
+        return Stream.concat(vertex.inputs().stream(), vertex.outputs().stream())
+                .filter(vertex.application::isRepartition)
                 .flatMap(topic -> Stream.concat(writers(topic).stream(), readers(topic).stream()));
     }
 
-    /** Returns true if the records of a part can come back to it. */
-    public boolean isInCycle(Part part) {
-        return writersOf(part).anyMatch(writer -> upstream(writer).contains(part));
+    /** Returns true if the records of a sub-topology can come back to it. */
+    public boolean isInCycle(Vertex vertex) {
+        return writersOf(vertex).anyMatch(writer -> upstream(writer).contains(vertex));
     }
 
-    /** Returns true if results of one record can reach a part through different topics, or from different parts. */
-    boolean hasSeveralPaths(Part part) {
-        Set<Part> seen = new HashSet<>(Set.of(part));
-        return !writersOf(part).flatMap(writer -> upstream(writer).stream()).allMatch(seen::add);
+    /** Returns true if results of one record can reach a sub-topology through different topics, or from different sub-topologies. */
+    boolean hasSeveralPaths(Vertex vertex) {
+        Set<Vertex> seen = new HashSet<>(Set.of(vertex));
+        return !writersOf(vertex).flatMap(writer -> upstream(writer).stream()).allMatch(seen::add);
     }
 
-    /** Returns the writers of a topic, or none if it closes a cycle. A cycle is cut before its first part. */
-    public List<Part> writersBefore(String topic, Part reader) {
+    /** Returns the writers of a topic, or none if it closes a cycle. A cycle is cut before its first sub-topology. */
+    public List<Vertex> writersBefore(String topic, Vertex reader) {
         boolean closesCycle = writers(topic).stream()
                 .anyMatch(writer ->
                         upstream(writer).contains(reader) && forward.indexOf(reader) <= forward.indexOf(writer));
@@ -243,10 +244,10 @@ public final class PipelineGraph {
     /**
      * Returns the writers of a topic for which its reader can wait, because they do not wait for that reader.
      *
-     * @param isLocal true if the reader advances only together with the parts that are {@link #connected} with it
+     * @param isLocal true if the reader advances only together with the sub-topologies that are {@link #connected} with it
      */
-    List<Part> awaitable(String topic, Part reader, boolean isLocal) {
-        Predicate<Part> isOwn = part -> part.application.equals(reader.application);
+    List<Vertex> awaitable(String topic, Vertex reader, boolean isLocal) {
+        Predicate<Vertex> isOwn = vertex -> vertex.application.equals(reader.application);
         // Other applications may be local too. If that alone closes a cycle, they are the ones that give way.
         boolean isBlocked = waitsForItself(topic, reader, isOwn.and(any -> isLocal))
                 || (isLocal
@@ -255,22 +256,22 @@ public final class PipelineGraph {
         return isBlocked ? List.of() : writersBefore(topic, reader);
     }
 
-    private boolean waitsForItself(String topic, Part reader, Predicate<Part> isLocal) {
+    private boolean waitsForItself(String topic, Vertex reader, Predicate<Vertex> isLocal) {
         return awaited(topic, reader, isLocal).contains(reader);
     }
 
-    /** Returns the writers of a topic, and the parts before them on whose progress their promises to a reader depend. */
-    public Set<Part> awaited(String topic, Part reader) {
+    /** Returns the writers of a topic, and the sub-topologies before them on whose progress their promises to a reader depend. */
+    public Set<Vertex> awaited(String topic, Vertex reader) {
         return awaited(topic, reader, any -> false);
     }
 
-    private Set<Part> awaited(String topic, Part reader, Predicate<Part> isLocal) {
-        List<Part> cycle = cycle(reader);
-        Function<Part, Stream<Part>> awaited = part -> Stream.concat(
-                cycle.contains(part)
-                        ? part.inputs().stream().flatMap(input -> writersBefore(input, part).stream())
-                        : writersOf(part),
-                isLocal.test(part) ? neighbors(part) : Stream.empty());
+    private Set<Vertex> awaited(String topic, Vertex reader, Predicate<Vertex> isLocal) {
+        List<Vertex> cycle = cycle(reader);
+        Function<Vertex, Stream<Vertex>> awaited = vertex -> Stream.concat(
+                cycle.contains(vertex)
+                        ? vertex.inputs().stream().flatMap(input -> writersBefore(input, vertex).stream())
+                        : writersOf(vertex),
+                isLocal.test(vertex) ? neighbors(vertex) : Stream.empty());
         return Reachable.from(writersBefore(topic, reader), awaited);
     }
 }

@@ -2,7 +2,7 @@ package io.splashdam.streams.engine.plan.order;
 
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.streams.engine.plan.order.PipelineGraph.Part;
+import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the nodes that get each update of a table, and the sinks that merge these updates again (ADR 164). Immutable. */
 public final class TableUpdates {
     private final OrderPlan plan;
-    private final Part part;
+    private final Vertex vertex;
 
     /**
      * Describes a sink that gets exactly one record for each update of a table.
@@ -27,13 +27,13 @@ public final class TableUpdates {
      */
     public record MergedSink(SinkNode sink, List<String> path, String store) {}
 
-    TableUpdates(OrderPlan plan, Part part) {
+    TableUpdates(OrderPlan plan, Vertex vertex) {
         this.plan = plan;
-        this.part = part;
+        this.vertex = vertex;
     }
 
     public List<MergedSink> mergedSinks() {
-        return part.subTopology().sinks().stream()
+        return vertex.subTopology().sinks().stream()
                 .filter(this::mayDelay)
                 .flatMap(sink -> merged(sink).stream())
                 .toList();
@@ -41,12 +41,12 @@ public final class TableUpdates {
 
     /** Delayed records must not be overtaken by event time, or by the records of another sink for the same topic. */
     private boolean mayDelay(SinkNode sink) {
-        return !plan.needsOrder(part.subTopology(), sink.name())
+        return !plan.needsOrder(vertex.subTopology(), sink.name())
                 && !plan.hasPositions(sink.topic())
-                && !plan.isBehindHolders(part.subTopology().id())
-                && !part.application().topology().isRepartition(sink.topic())
-                && part.subTopology().sinks().stream().allMatch(other -> other.topicExtractor() == null)
-                && part.sinksOf(sink.topic()).count() == 1;
+                && !plan.isBehindHolders(vertex.subTopology().id())
+                && !vertex.application().topology().isRepartition(sink.topic())
+                && vertex.subTopology().sinks().stream().allMatch(other -> other.topicExtractor() == null)
+                && vertex.sinksOf(sink.topic()).count() == 1;
     }
 
     private Optional<MergedSink> merged(SinkNode sink) {
@@ -71,24 +71,24 @@ public final class TableUpdates {
         List<Optional<String>> stores = parents(node)
                 .map(parent -> is(parent, OperatorKind.MAP_VALUES, OperatorKind.PASS, OperatorKind.TABLE_JOIN)
                         ? cacheBefore(parent)
-                        : cachedStore(part, parent))
+                        : cachedStore(vertex, parent))
                 .toList();
         return stores.stream().allMatch(Optional::isPresent) ? stores.get(0) : Optional.empty();
     }
 
     /** Returns the store of a table that merges its updates unless they are observed. */
-    static Optional<String> cachedStore(Part part, @Nullable TopologyNode node) {
+    static Optional<String> cachedStore(Vertex vertex, @Nullable TopologyNode node) {
         if (!(node instanceof ProcessorNode table)
                 || !(table.operator().kind().isAggregation()
                         || is(table, OperatorKind.TABLE_SOURCE, OperatorKind.DERIVED_TABLE))) {
             return Optional.empty();
         }
-        return part.subTopology().stores().stream()
+        return vertex.subTopology().stores().stream()
                 .filter(store ->
                         table.stores().contains(store.name()) && store.shape().kind() != StoreShape.Kind.VERSIONED)
                 .map(StoreSpec::name)
                 .filter(store ->
-                        part.application().topology().storeSerdes(store).isCached())
+                        vertex.application().topology().storeSerdes(store).isCached())
                 .findFirst();
     }
 
@@ -102,10 +102,10 @@ public final class TableUpdates {
     private boolean onlyWritesOutputs(TopologyNode node) {
         if (node instanceof SinkNode sink) {
             return !plan.hasPositions(sink.topic())
-                    && !part.application().topology().isRepartition(sink.topic());
+                    && !vertex.application().topology().isRepartition(sink.topic());
         }
-        return part.subTopology().childrenOf(node.name()).stream()
-                .allMatch(child -> !plan.needsOrder(part.subTopology(), child.name())
+        return vertex.subTopology().childrenOf(node.name()).stream()
+                .allMatch(child -> !plan.needsOrder(vertex.subTopology(), child.name())
                         && (!(child instanceof ProcessorNode next)
                                 || next.stores().isEmpty())
                         && onlyWritesOutputs(child));
@@ -113,18 +113,18 @@ public final class TableUpdates {
 
     /** Says why a node makes a table forward each update. Returns an empty text for all other nodes. */
     public String describe(TopologyNode node) {
-        if (plan.watermarkBoundMs(part.subTopology().id()) >= 0) {
-            return cachedStore(part, node)
+        if (plan.watermarkBoundMs(vertex.subTopology().id()) >= 0) {
+            return cachedStore(vertex, node)
                     .filter(store ->
-                            !part.subTopology().childrenOf(node.name()).isEmpty() && !mayCacheWithWatermarks(node))
+                            !vertex.subTopology().childrenOf(node.name()).isEmpty() && !mayCacheWithWatermarks(node))
                     .map(store ->
                             "forwards each update of store " + store + ", because watermarks must not overtake them")
                     .orElse("");
         }
         boolean hasReaders = node instanceof SinkNode sink
                 && plan.hasPositions(sink.topic())
-                && !part.application().topology().isRepartition(sink.topic());
-        List<String> stores = plan.observers().observedTables(part, node.name(), hasReaders);
+                && !vertex.application().topology().isRepartition(sink.topic());
+        List<String> stores = plan.observers().observedTables(vertex, node.name(), hasReaders);
         if (stores.isEmpty()) {
             return "";
         }
@@ -137,7 +137,8 @@ public final class TableUpdates {
     }
 
     private Stream<TopologyNode> parents(TopologyNode node) {
-        return part.subTopology().nodes().stream().filter(each -> node.parents().contains(each.name()));
+        return vertex.subTopology().nodes().stream()
+                .filter(each -> node.parents().contains(each.name()));
     }
 
     private static boolean is(TopologyNode node, OperatorKind... anyOf) {

@@ -28,7 +28,8 @@ public final class Upstream {
 
     public Upstream(ProcessorTopology topology) {
         this.topology = topology;
-        topology.subTopologies().forEach(part -> part.nodes().forEach(node -> nodes.put(node.name(), node)));
+        topology.subTopologies()
+                .forEach(subTopology -> subTopology.nodes().forEach(node -> nodes.put(node.name(), node)));
     }
 
     /** Returns a node that a task runs. */
@@ -74,7 +75,7 @@ public final class Upstream {
     }
 
     private Stream<SinkNode> sinks() {
-        return topology.subTopologies().stream().flatMap(part -> part.sinks().stream());
+        return topology.subTopologies().stream().flatMap(subTopology -> subTopology.sinks().stream());
     }
 
     private static boolean feeds(SinkNode sink, SourceNode source) {
@@ -92,8 +93,8 @@ public final class Upstream {
     }
 
     /** Orders sub-topologies by all topics between them, not only by repartition topics. */
-    public List<SubTopology> writersFirst(List<SubTopology> parts) {
-        return WritersFirst.order(parts, anyTopic(Upstream::feeds), anyTopic(this::mayFeed));
+    public List<SubTopology> writersFirst(List<SubTopology> subTopologies) {
+        return WritersFirst.order(subTopologies, anyTopic(Upstream::feeds), anyTopic(this::mayFeed));
     }
 
     private static BiPredicate<SubTopology, SubTopology> anyTopic(BiPredicate<SinkNode, SourceNode> test) {
@@ -118,12 +119,13 @@ public final class Upstream {
     public List<Set<SourceNode>> sourcesThatMeetBehindHolders(Predicate<String> isAwaited) {
         List<Set<SourceNode>> found = new ArrayList<>();
 
-        for (SubTopology part : topology.subTopologies()) {
-            if (!topology.hasWatermarks() || !(waitsForOtherTasks(part) || holdsForOwnTopics(part, isAwaited))) {
+        for (SubTopology subTopology : topology.subTopologies()) {
+            if (!topology.hasWatermarks()
+                    || !(waitsForOtherTasks(subTopology) || holdsForOwnTopics(subTopology, isAwaited))) {
                 continue;
             }
             List<SubTopology> before = WritersFirst.downstream(
-                    part,
+                    subTopology,
                     topology.subTopologies(),
                     (reader, writer) -> anyTopic(this::repartitions).test(writer, reader));
             Set<SourceNode> sources = before.stream()
@@ -137,18 +139,18 @@ public final class Upstream {
         return found;
     }
 
-    private boolean waitsForOtherTasks(SubTopology part) {
-        return part.nodes().stream()
+    private boolean waitsForOtherTasks(SubTopology subTopology) {
+        return subTopology.nodes().stream()
                         .anyMatch(node -> hasWindows(node)
                                 || (node instanceof ProcessorNode own
                                         && own.operator().isCustom()))
-                && of(part.sources())
+                && of(subTopology.sources())
                         .anyMatch(
                                 node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_EVENT_TIME));
     }
 
-    private boolean holdsForOwnTopics(SubTopology part, Predicate<String> isAwaited) {
-        return of(part.sinks().stream()
+    private boolean holdsForOwnTopics(SubTopology subTopology, Predicate<String> isAwaited) {
+        return of(subTopology.sinks().stream()
                         .filter(sink -> !topology.isRepartition(sink.topic()) && isAwaited.test(sink.topic()))
                         .toList())
                 .anyMatch(node -> hasStore(node, store -> store.release() == StoreSerdes.Release.BY_EVENT_TIME));
