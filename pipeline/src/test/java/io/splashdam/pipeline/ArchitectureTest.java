@@ -106,7 +106,8 @@ class ArchitectureTest {
             .doNotBelongToAnyOf(Pipeline.class, PipelineBuilder.class)
             .should()
             .dependOnClassesThat(resideInAnyPackage("io.splashdam.pipeline.*..", "io.splashdam.streams.engine..")
-                    .and(not(resideInAnyPackage("..connector"))));
+                    // A summary names the command that sends skipped results.
+                    .and(not(resideInAnyPackage("..connector", "..remedy"))));
 
     @ArchTest
     static final ArchRule theImplementationDoesNotCallTheEntryClasses = noClasses()
