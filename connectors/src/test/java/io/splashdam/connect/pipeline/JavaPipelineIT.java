@@ -242,10 +242,10 @@ class JavaPipelineIT {
         try (Pipeline pipeline = sales().build(Embedded.on(splashdam))) {
             assertThatThrownBy(() -> pipeline.run(new RunOptions().closeWindows()))
                     .hasMessageContaining(
-                            "). An earlier run has closed their windows. Unless it used RunOptions.closeWindows(),")
+                            "). An earlier run has closed their windows. Unless it used RunOptions.closeWindows() or endInput(),")
                     .hasMessageContaining("To calculate the results again, use `pipeline.recalculate()`");
             assertThat(pipeline.app("hours").droppedRecords().toString())
-                    .contains("If that run used RunOptions.closeWindows(), omit it");
+                    .contains("If that run used RunOptions.closeWindows() or endInput(), omit it");
         }
     }
 

@@ -120,6 +120,6 @@ public record TargetOwner(PipelineRecords records) {
                 "pipeline " + records.pipelineId() + " has written " + targets
                         + " from another log (data directory or cluster).\n"
                         + "To keep those results, start with the log that wrote them. To replace them with those of this log, which may lack older input, use "
-                        + PipelineRemedies.takeOver(names));
+                        + PipelineRemedies.takeOver(names) + ". The other log is refused from then on");
     }
 }

@@ -12,7 +12,7 @@ import java.util.Map;
  * <p>Owned by the thread of the {@link SinkTask}.
  */
 final class CorrectionOrder {
-    /** The ends of the unread corrections of a return. They precede new results, which can be in other partitions. */
+    /** The ends of the unread corrections of a rollback. They precede new results, which can be in other partitions. */
     private final Map<TopicPartition, Long> correctionEnds = new HashMap<>();
 
     private final Map<TopicPartition, Long> afterCorrections = new HashMap<>();

@@ -29,7 +29,8 @@ public record TaskCountChange(int before, int now, boolean hasOwnChangelog) {
         // Kafka Streams' default would start with other generated names, and so without the state.
         return move + "If an input has grown, put repartition(Repartitioned.numberOfPartitions(" + before
                 + ")) before its first store"
-                + (Profile.isKafkaStreams() ? ", and start with state.changes=fail." : ".");
+                + (Profile.isKafkaStreams() ? ", and start with state.changes=fail." : ".")
+                + " That requires keys that were hashed as by Kafka's Java client.";
     }
 
     private boolean canMove() {

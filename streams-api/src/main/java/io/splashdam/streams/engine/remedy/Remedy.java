@@ -21,7 +21,8 @@ public record Remedy(String tool, String program, String java) {
             RECALCULATE.tool + " (without FILE: `splashdam reset`)", RECALCULATE.program, RECALCULATE_OR_RESET.java);
 
     /** Names the option with which a run closes the last windows. */
-    public static final Remedy CLOSING_OPTION = flagOrJava("--close-windows", "RunOptions.closeWindows()");
+    public static final Remedy CLOSING_OPTION =
+            flagOrJava("--close-windows", "RunOptions.closeWindows() or endInput()");
 
     /** Asks for a run that closes the last windows. */
     public static final Remedy CLOSE_WINDOWS =

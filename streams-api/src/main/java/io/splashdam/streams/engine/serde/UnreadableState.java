@@ -15,7 +15,9 @@ public final class UnreadableState extends SerializationException {
         super(
                 "The store " + store + " contains an entry that its serde cannot read (" + cause
                         + "). Let the serde read the old format too, or process the input again with "
-                        + Remedy.START_AGAIN,
+                        + Remedy.START_AGAIN + " (with "
+                        + Remedy.setting("deserialization.exception.handler", "continue")
+                        + " if the input of a table has a bad row)",
                 cause);
     }
 }
