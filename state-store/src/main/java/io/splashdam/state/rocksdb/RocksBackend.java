@@ -192,17 +192,17 @@ public final class RocksBackend implements StateBackend {
             throw new StateException("Store " + spec.name() + " in " + directory + " has used topic "
                     + stored.sourceTopic() + " as its changelog, but the topology no longer does, so the store would"
                     + " lose its rows. Set topology.optimization to all or reuse.ktable.source.topics again, or"
-                    + " reset the application");
+                    + " recalculate or reset the application");
         }
         if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED && !spec.isLogged()) {
             throw new StateException("Store " + spec.name() + " in " + directory + " has another retention or layout"
                     + " than in the topology, and no changelog from which it could be built again."
-                    + " Let the store start empty with another name, or reset the application");
+                    + " Let the store start empty with another name, or recalculate or reset the application");
         }
         if (compatibility == StoreFormat.Compatibility.INCOMPATIBLE) {
             throw new StateException("Store " + spec.name() + " in " + directory + " was " + stored.describe()
                     + ", but the topology now has " + expected.describe()
-                    + " with this name. Let the store start empty with another name, or reset the application");
+                    + " with this name. Let the store start empty with another name, or recalculate or reset the application");
         }
         if (expected.losesSourceTopicOf(stored)
                 && spec.shape().equals(StoreShape.KEY_VALUE)
