@@ -144,7 +144,7 @@ final class TopicPlan {
             throw new StartFailure(
                     StartFailure.Kind.MISSING_SOURCE_TOPIC,
                     String.join(". ", refused)
-                            + "; correct the name, create the topic, or declare it with topic.NAME.partitions=N");
+                            + "; if the name is right, create the topic, or declare it with topic.NAME.partitions=N");
         }
     }
 
