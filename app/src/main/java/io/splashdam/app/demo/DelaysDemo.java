@@ -24,20 +24,22 @@ final class DelaysDemo {
     private static final int MINUTES_PER_MARK = 150;
     private static final String STAGES = """
             Which airlines had the longest delays in New York on 9 and 10 March 2013?
-            This pipeline runs in one process, and stores its records in topics (lists on disk):
+            This pipeline runs in one process. It stores its records (rows of data) in topics (lists on disk):
 
-              flights.csv  real flights, some of them listed twice
+              flights.csv, airlines.csv    two sources read real flights, some listed twice, and the airlines' names
                   |
-                clean      removes duplicates, keeps delayed flights, adds the names from airlines.csv
+              clean     deduplicate        removes the repeated flights
+                  |     filter             keeps the delayed ones, which then get the name of their airline
                   v
-                delays     a topic
+              delays                       a topic between the two applications (app.clean and app.rank)
                   |
-                rank       sums the delays of each airline and day, keeps the top 3 of each airport
+              rank      aggregate          sums the delays of each airline and airport, in windows of one day
+                  |     topPerWindow       makes one list of the top 3 for each airport and day
+                  |     flatMapValues      splits each list into its 3 rows
                   v
-               ranking     a topic, which is also written to files
+              ranking                      a topic, which a sink copies to temporary files
 
-            Each source reads a file, each app calculates, and the sink writes the result.
-            The table shows how many records went in and out of a step, and why the numbers differ.
+            The first table shows how many records went in and out of each step, and why the numbers differ.
 
             """;
 
@@ -61,7 +63,8 @@ final class DelaysDemo {
             ranking(read(directory.resolve("ranking"))).print(out);
             out.printf(
                     "%nEWR is Newark, JFK is Kennedy, and LGA is LaGuardia. The minutes are the sum of all delayed flights.%n");
-            out.printf("The program is Delays.java in the samples. Try next: splashdam demo --console%n");
+            out.printf(
+                    "The program is Delays.java in the directory samples. To watch a live service, run this command with --console.%n");
         }
         return exitCode;
     }

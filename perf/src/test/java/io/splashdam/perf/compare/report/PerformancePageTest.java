@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -80,7 +79,6 @@ class PerformancePageTest {
     private static String pipelines(Report report, String... keys) {
         String flink = report.other().name();
         var table = table(report, "pipeline", "figure", "Splashdam", flink + ", heap", flink + ", RocksDB");
-        var ratios = new StringBuilder();
         for (String job : List.of("sums", "revenue", "delays")) {
             Result heap = result(report, "pipeline-" + job + "-heap");
             Result rocksDb = result(report, "pipeline-" + job + "-rocksdb");
@@ -95,11 +93,9 @@ class PerformancePageTest {
                         Wording.median(figure.other()),
                         Wording.median(figure(rocksDb, key).other())));
             }
-            ratios.append(
-                    "The %s takes %s times as long as on Flink with its state on the heap, and %s times as long as with RocksDB.\n"
-                            .formatted(title.toLowerCase(Locale.ROOT), ratio(heap, "time"), ratio(rocksDb, "time")));
+            table.append(row("", "**ratio of times**", "", ratio(heap, "time"), ratio(rocksDb, "time")));
         }
-        return table + "\n" + ratios;
+        return table + "\nA ratio is Splashdam's time divided by Flink's, as the median over pairs of runs.\n";
     }
 
     private static String origin(Report report) throws IOException {
@@ -166,8 +162,8 @@ class PerformancePageTest {
         Figure start = figure(result(report, "startup"), "start");
         Figure memory = figure(result(report, "memory"), "broker_memory");
         return """
-                A broker of Splashdam starts in %s ms instead of Kafka's %s ms, and needs %s MB instead of %s MB. It forces every write to disk.
-                With records of 1 KB, it has %s times the rate of a Kafka broker that does not force its writes, and %s times the rate of one that does.
+                A broker of Splashdam starts in %s ms instead of Kafka's %s ms, and needs %s MB instead of %s MB. It forces each write to disk (`fsync`) before confirming it.
+                With records of 1 KB, it has %s times the rate of a Kafka broker without `fsync`, and %s times the rate of one with it.
                 """.formatted(
                         Wording.median(start.splashdam()),
                         Wording.median(start.other()),

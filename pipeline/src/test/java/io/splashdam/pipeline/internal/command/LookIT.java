@@ -40,7 +40,7 @@ class LookIT extends SavedStateFixture {
                   in  key=k0 value=a b time=1970-01-01T00:00:00.005Z origin=in-0@0
                    -> unchanged
                   in  key=k1 value=a b time=1970-01-01T00:00:00.005Z origin=in-0@1
-                      (filtered)
+                      (filtered out)
                 """, """
                   in  key=k2 value=a b time=1970-01-01T00:00:00.005Z origin=in-0@2
                    -> key=k2 value=a time=1970-01-01T00:00:00.005Z origin=in-0@2
