@@ -108,7 +108,7 @@ public record PipelineSummary(
     public String toString() {
         return recalculated()
                 + connectorLines(true, "source.", "read")
-                + applications.stream().map(PipelineSummary::applicationLine).collect(Collectors.joining())
+                + applications.stream().map(this::applicationLine).collect(Collectors.joining())
                 + connectorLines(false, "sink.", "written")
                 + unsent.stream().map(each -> each + "\n").collect(Collectors.joining())
                 + waiting.stream().map(each -> each + "\n").collect(Collectors.joining())
@@ -145,7 +145,7 @@ public record PipelineSummary(
                 .collect(Collectors.joining());
     }
 
-    private static String applicationLine(Counts counts) {
+    private String applicationLine(Counts counts) {
         return line(
                 "app." + counts.name(),
                 count(counts.read(), "read"),
@@ -154,9 +154,11 @@ public record PipelineSummary(
                 count(counts.dropped(), "dropped"));
     }
 
-    private static String line(String part, String... counts) {
+    private String line(String part, String... counts) {
         String text = Stream.of(counts).filter(count -> !count.isEmpty()).collect(Collectors.joining(", "));
-        return part + ": " + (text.isEmpty() ? "nothing new" : text) + "\n";
+        // The counts start again after a recalculation, and a source may have read records before or during it.
+        String nothing = recalculation.steps().isEmpty() ? "nothing new" : "nothing more since the recalculation";
+        return part + ": " + (text.isEmpty() ? nothing : text) + "\n";
     }
 
     /** Returns an empty text for 0. */

@@ -53,6 +53,7 @@ final class StepTable {
     private static String examples(String label, String side, List<String> keys) {
         return keys.isEmpty()
                 ? ""
-                : label + " has " + side + " keys without a partner, such as " + String.join(", ", keys) + "\n";
+                : label + " has found no partner for some keys of its " + side + " side, such as "
+                        + String.join(", ", keys) + "\n";
     }
 }

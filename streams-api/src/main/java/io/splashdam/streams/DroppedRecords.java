@@ -65,7 +65,7 @@ public record DroppedRecords(
         HANDLER("were skipped by an exception handler", "Set errors.dead.letter.queue.topic.name to keep them"),
 
         /** An exception handler or {@code retry} has written the record as a dead letter. */
-        DEAD_LETTER("became dead letters", "Their headers contain the exceptions"),
+        DEAD_LETTER("became dead letters", "The headers __streams.errors.* of each dead letter describe its error"),
         /**
          * Retention or a tool has deleted input before it was read. The count is that of the skipped offsets, which can
          * include transaction markers and aborted records.

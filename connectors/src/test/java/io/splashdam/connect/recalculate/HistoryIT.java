@@ -234,7 +234,7 @@ class HistoryIT extends ShopFixture {
         PipelineSummary summary = run(program(SHOP).recalculateOnChange());
 
         expectFresh(SHOP);
-        assertThat(summary.toString()).contains("1000 other records of topic orders kept");
+        assertThat(summary.toString()).contains("topic orders keeps 1000 records that this input does not contain");
         run(program(SHOP.withFactor(2)).recalculateOnChange());
         expectFresh(SHOP.withFactor(2));
     }

@@ -72,25 +72,29 @@ final class ExactScalars {
 
     /** Returns the exception for a value. The reason follows the value in a sentence. */
     static JsonMappingException refusal(DeserializationContext context, Class<?> type, String text, String reason) {
-        String shown = text.length() > MAX_SHOWN_CHARACTERS ? text.substring(0, MAX_SHOWN_CHARACTERS) + "…" : text;
-        return MismatchedInputException.from(context.getParser(), type, "\"" + shown + "\" " + reason);
+        return MismatchedInputException.from(context.getParser(), type, quoted(text) + " " + reason);
     }
 
-    /** Returns the end of a message that names the setting for a text among numbers, or an empty string for other failures. */
-    static String advice(JsonProcessingException failure) {
+    private static String quoted(String text) {
+        String shown = text.length() > MAX_SHOWN_CHARACTERS ? text.substring(0, MAX_SHOWN_CHARACTERS) + "…" : text;
+        return '"' + shown + '"';
+    }
+
+    /** Returns a short message for a text in the place of a number, and Jackson's message for other failures. */
+    static String describe(JsonProcessingException failure) {
         if (failure instanceof InvalidFormatException invalid
                 && invalid.getValue() instanceof String text
                 && invalid.getTargetType() != null
                 && Number.class.isAssignableFrom(
                         MethodType.methodType(invalid.getTargetType()).wrap().returnType())) {
-            if (text.chars().noneMatch(Character::isDigit)) {
-                return "; if it means null in a CSV file, add it to csv.nullstr (in Java: withNullTexts)";
+            if (!text.matches("[+-]?\\d+")) {
+                boolean mayHaveLocale = text.chars().anyMatch(Character::isDigit)
+                        && text.chars().noneMatch(Character::isLetter);
+                return quoted(text) + " is not a valid "
+                        + invalid.getTargetType().getSimpleName() + (mayHaveLocale ? "; " + LOCALE_ADVICE : "");
             }
-            return text.chars().noneMatch(Character::isLetter) && !text.matches("[+-]?\\d+")
-                    ? "; " + LOCALE_ADVICE
-                    : "";
         }
-        return "";
+        return failure.getOriginalMessage();
     }
 
     private static boolean isTextOrNumber(JsonParser in) {

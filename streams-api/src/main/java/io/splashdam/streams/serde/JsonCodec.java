@@ -215,7 +215,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
                 // Jackson's exception is left out, because it recommends a setting that would read the value as 0.
                 throw unreadable(path + noValue(mismatch.getTargetType()), null);
             }
-            throw unreadable(path + e.getOriginalMessage() + ExactScalars.advice(e) + Kotlin.advice(type), e);
+            throw unreadable(path + ExactScalars.describe(e) + Kotlin.advice(type), e);
         } catch (IOException e) {
             throw unreadable(e.getMessage(), e);
         }
@@ -311,8 +311,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     }
 
     private SerializationException unreadable(@Nullable String reason, @Nullable IOException cause) {
-        return new SerializationException(
-                "Expected the JSON of a " + type.getName() + ", but it cannot be read: " + reason, cause);
+        return new SerializationException(type.getName() + " cannot be read: " + reason, cause);
     }
 
     @Override

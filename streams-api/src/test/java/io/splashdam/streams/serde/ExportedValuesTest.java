@@ -52,11 +52,11 @@ class ExportedValuesTest {
     }
 
     @Test
-    void aTextAmongNumbersNamesTheSettingThatHelps() {
+    void aTextAmongNumbersIsNamedWithTheExpectedType() {
         for (Class<?> type : List.of(Long.class, Double.class, BigDecimal.class)) {
-            refused(type, "'NA'", "csv.nullstr");
-            refused(type, "'-'", "csv.nullstr");
-            refused(type, "'NULL'", "csv.nullstr");
+            refused(type, "'NA'", "\"NA\" is not a valid " + type.getSimpleName());
+            refused(type, "'-'", "\"-\" is not a valid " + type.getSimpleName());
+            refused(type, "'NULL'", "\"NULL\" is not a valid " + type.getSimpleName());
             refused(type, "'1.234,5'", "csv.locale");
         }
     }

@@ -38,7 +38,7 @@ record RunReport(Terminal terminal, boolean isJson, boolean showsAddresses, Look
     /**
      * Called after the last commit, unless a part has failed.
      *
-     * @param dropped a line for each operator and cause that has dropped records, or has joined them out of order
+     * @param dropped a line for each operator and cause of late or lost records that the table of steps does not count
      */
     void onEnd(PipelineSummary summary, List<String> dropped) {
         if (isJson) {

@@ -5,8 +5,10 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
+import io.splashdam.pipeline.internal.pause.RecordFailure;
 import io.splashdam.pipeline.internal.recalculate.Choices;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.shell.CommandFailure;
@@ -20,6 +22,7 @@ import io.splashdam.streams.errors.TopologyException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -162,14 +165,25 @@ final class Runner {
                 return runAndClose(goal, beforeStart);
             } catch (PipelineException e) {
                 reported = e.getCause();
-                if (e.reason() == Reason.FAILED && run.instance().paused().hasFailedRecord()) {
-                    String what = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
-                    throw new PipelineException(Reason.FAILED, what + ". " + SkipOptions.REMEDY, reported);
-                }
-                throw e;
+                throw e.reason() == Reason.FAILED ? withRemedies(e) : e;
             } finally {
                 run.instance().logOtherFailures(reported);
             }
+        }
+
+        /** Adds the ways to continue if a record has caused the failure. */
+        private PipelineException withRemedies(PipelineException e) {
+            String message = String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
+            RecordFailure failure =
+                    run.instance().paused().recordFailureIn(message).orElse(null);
+            if (failure == null) {
+                return e;
+            }
+            List<String> sources = definition.graph().writersOf(failure.topic()).stream()
+                    .filter(Part::isSource)
+                    .map(Part::id)
+                    .toList();
+            return new PipelineException(Reason.FAILED, message + ". " + failure.remedies(sources), e.getCause());
         }
 
         private boolean runAndClose(Goal goal, Consumer<PipelineRun> beforeStart) throws InterruptedException {
@@ -243,21 +257,24 @@ final class Runner {
                         ? ""
                         : definition.graph().applications().get(i) + ": ";
                 for (DroppedRecords dropped : apps.get(i).streams().droppedRecords()) {
-                    lines.add(name + describe(dropped));
+                    describe(dropped).ifPresent(line -> lines.add(name + line));
                 }
             }
             return lines;
         }
     }
 
-    /** Returns the line of the summary. Records that are late for a table or a result are not dropped. */
-    static String describe(DroppedRecords records) {
-        String verb = switch (records.cause()) {
-            case LATE_FOR_TABLE -> "joined";
-            case LATE_FOR_RESULT -> "processed";
-            default -> "dropped";
+    /** Returns a line for the summary, unless its table of steps already counts the records. */
+    static Optional<String> describe(DroppedRecords records) {
+        String what = switch (records.cause()) {
+            case LATE_FOR_SOME_WINDOWS -> "too late for some of their windows";
+            case LATE_FOR_TABLE -> "joined out of order";
+            case LATE_FOR_RESULT -> "processed after a result that they could have changed";
+            case BEFORE_TABLE -> "processed before the first row of their table";
+            case DELETED -> "deleted before they were read";
+            default -> null;
         };
-        return verb + " records=" + records.count() + " cause="
-                + records.cause().id() + " operator=" + records.label();
+        return Optional.ofNullable(what)
+                .map(text -> "records " + text + " in " + records.label() + ": " + records.count());
     }
 }

@@ -8,8 +8,6 @@ import picocli.CommandLine.Option;
 
 /** Holds the option with which a command that processes records skips those that fail. */
 final class SkipOptions {
-    static final String REMEDY = "--skip TEXT moves each record whose error contains TEXT to the dead letters";
-
     @Option(
             names = "--skip",
             paramLabel = "TEXT",

@@ -14,6 +14,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.FailedRecord;
+import io.splashdam.streams.engine.operator.UnreadableRecord;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -51,11 +53,11 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     private final InstantSource clock;
     private final Map<String, SupervisedPart> connectors = new ConcurrentHashMap<>();
     private final Map<String, Pause> pauses = new TreeMap<>();
+    private final List<RecordFailure> recordFailures = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread checker;
     private volatile boolean isService;
     private volatile boolean isOpen;
-    private volatile boolean hasFailedRecord;
 
     /** @param skip the text in the errors of the records that are skipped, or null */
     public PausedParts(String pipelineId, LogClient logClient, @Nullable String skip, InstantSource clock) {
@@ -124,7 +126,8 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     // ---------------------------------------------------------------- called by the threads of the parts
 
     private boolean onFailure(SupervisedPart part, Throwable failure, @Nullable FailedRecord record) {
-        if (record != null && isAllowed(part, record, describe(failure))) {
+        if (record != null
+                && isAllowed(part, record, describe(failure), failure.getCause() instanceof UnreadableRecord)) {
             part.allowSkip(record);
             return true;
         }
@@ -150,7 +153,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     }
 
     /** If the log cannot be used, the part pauses, and finds the decision when it tries again. */
-    private boolean isAllowed(SupervisedPart part, FailedRecord record, String error) {
+    private boolean isAllowed(SupervisedPart part, FailedRecord record, String error, boolean isUnreadable) {
         try {
             if (skippedErrors != null && skippedErrors.matcher(error).find()) {
                 skips.allow(part.name(), part.deadLetterTopic(), record, error);
@@ -162,7 +165,9 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         } catch (RuntimeException e) {
             log.debug("The skips of {} cannot be used", part.name(), e);
         }
-        hasFailedRecord = true;
+        if (!isService || !isOpen) {
+            recordFailures.add(RecordFailure.of(part, record, error, isUnreadable));
+        }
         return false;
     }
 
@@ -174,7 +179,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     @Override
     public @Nullable String deadLetterTopic(String connector, FailedRecord record, String error) {
         SupervisedPart part = connectors.get(connector);
-        return part != null && isAllowed(part, record, error) ? part.deadLetterTopic() : null;
+        return part != null && isAllowed(part, record, error, false) ? part.deadLetterTopic() : null;
     }
 
     @Override
@@ -237,9 +242,12 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
                 .collect(Collectors.toMap(pause -> pause.part().name(), Pause::entry));
     }
 
-    /** Returns true if a record has failed that a user could have allowed to be skipped. */
-    public boolean hasFailedRecord() {
-        return hasFailedRecord;
+    /** Returns the failure of the record that a message names, if a user could have allowed that record to be skipped. */
+    public Optional<RecordFailure> recordFailureIn(String message) {
+        return recordFailures.stream()
+                .filter(failure ->
+                        asWholeWords(failure.place()).matcher(message).find())
+                .findFirst();
     }
 
     /** Returns the skips that users have allowed, also in other processes. */

@@ -29,6 +29,9 @@ public final class PipelineRemedies {
     public static final Remedy KEEP_WINDOWS =
             flagOrJava("without --close-windows", "without RunOptions.closeWindows()");
 
+    /** Names the setting for the texts that mean null in a CSV file. */
+    public static final Remedy NULL_TEXTS = new Remedy("csv.nullstr", "withNullTexts", "withNullTexts");
+
     private PipelineRemedies() {}
 
     /** Names the recalculation for a service, which continues afterwards, or else for a bounded run. */

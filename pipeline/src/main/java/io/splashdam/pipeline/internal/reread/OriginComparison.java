@@ -191,7 +191,10 @@ public final class OriginComparison {
     /** Returns a text such as {@code 3 files with 1.2 MB: 1 record gone, 2 new}. */
     public String describe() {
         return review.input() + ": " + count(gone, "record") + " gone, " + present.left() + " new"
-                + (others == 0 ? "" : "; " + count(others, "other record") + " of topic " + source.topic() + " kept");
+                + (others == 0
+                        ? ""
+                        : "; topic " + source.topic() + " keeps " + count(others, "record")
+                                + " that this input does not contain");
     }
 
     private static String count(long number, String noun) {

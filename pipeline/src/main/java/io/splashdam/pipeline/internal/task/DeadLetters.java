@@ -111,11 +111,12 @@ final class DeadLetters {
         }
         String allowed = supervisor.get().deadLetterTopic(connector, record, place + ": " + reason);
         if (allowed == null) {
-            throw new BadRecordException(
-                    record,
-                    place + ": " + reason + "; fix it, or skip such records with " + Remedy.SET
-                            + keyPrefix + "errors.tolerance=all, and save them with " + Remedy.SET + keyPrefix
-                            + "errors.dead.letter.queue.topic.name=TOPIC");
+            // The commands of a pipeline add remedies of their own, which name the record.
+            Remedy remedies = Remedy.flagOrJava(
+                    "",
+                    "; fix it, or skip such records with " + keyPrefix + "errors.tolerance=all, and save them with "
+                            + keyPrefix + "errors.dead.letter.queue.topic.name=TOPIC");
+            throw new BadRecordException(record, place + ": " + reason + remedies);
         }
         return allowed;
     }

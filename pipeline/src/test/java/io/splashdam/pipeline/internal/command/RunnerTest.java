@@ -10,8 +10,12 @@ class RunnerTest {
     @Test
     void recordsThatAreLateForATableAreNotListedAsDropped() {
         assertThat(Runner.describe(new DroppedRecords("node", "join", Cause.LATE_FOR_TABLE, 3, "", "")))
-                .isEqualTo("joined records=3 cause=late_for_table operator=join");
+                .contains("records joined out of order in join: 3");
+    }
+
+    @Test
+    void recordsThatTheTableOfStepsCountsGetNoLine() {
         assertThat(Runner.describe(new DroppedRecords("node", "count", Cause.LATE, 3, "", "")))
-                .isEqualTo("dropped records=3 cause=late operator=count");
+                .isEmpty();
     }
 }

@@ -72,7 +72,7 @@ class MissingRowsIT {
                 app.main: 5102 read, 5076 written
                 STEP IN OUT WHY
                 join (MissingRowsIT.java:NN) 5101 5076 25 without a partner
-                join (MissingRowsIT.java:NN) has left keys without a partner, such as '264', '265'
+                join (MissingRowsIT.java:NN) has found no partner for some keys of its left side, such as '264', '265'
                 """);
         assertThat(summary.steps())
                 .extracting(Step::name)

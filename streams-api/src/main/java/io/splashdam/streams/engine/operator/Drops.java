@@ -127,7 +127,7 @@ public final class Drops {
     }
 
     /** Does the same with another remedy than the usual one of the cause. */
-    void report(
+    public void report(
             Cause cause, @Nullable Origin origin, long timestampMs, Supplier<String> details, Supplier<String> remedy) {
         report(cause, origin, timestampMs, details, remedy, null);
     }

@@ -352,9 +352,16 @@ final class FailurePolicy implements OperatorFailureHandler {
                     deadLetters.isEmpty() ? Cause.HANDLER : Cause.DEAD_LETTER,
                     in.origin(),
                     in.timestampMs(),
-                    () -> ", " + cause.getClass().getName());
+                    () -> ", " + cause.getClass().getName(),
+                    () -> remedyOf(deadLetters));
         }
         deadLetters.forEach(this::write);
+    }
+
+    private static String remedyOf(List<ProducerRecord<byte[], byte[]>> deadLetters) {
+        return deadLetters.isEmpty()
+                ? Cause.HANDLER.remedy()
+                : "They are in topic " + deadLetters.get(0).topic() + ". " + Cause.DEAD_LETTER.remedy();
     }
 
     private void write(ProducerRecord<byte[], byte[]> letter) {

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the documented first pipeline through its {@code main}, with the class path of the one dependency. */
 @Timeout(180)
@@ -86,7 +88,7 @@ class FirstPipelineIT {
     }
 
     @Test
-    void badValueIsOneLineWhoseRemedyWorks() throws Exception {
+    void badValueIsOneLineAndAHandlerSkipsIt() throws Exception {
         program.compile(
                 source -> source.replace(".main(", ".set(\"deserialization.exception.handler\", \"fail\").main("));
         program.appendOrder("s1,2026-03-03T08:00:00Z,3x");
@@ -97,12 +99,33 @@ class FirstPipelineIT {
         assertThat(failed.out() + failed.err())
                 .hasLineCount(1)
                 .containsOnlyOnce("3x")
-                .contains("Revenue.java:22", "--set " + remedy);
+                .contains("Revenue.java:22", "or skip this record with --skip 'orders.csv line 6'");
 
         Run skipped = program.run("--set", remedy);
         assertThat(skipped.exitCode()).isZero();
         assertThat(skipped.err()).contains("WARN", "3x");
         assertThat(program.rows()).isEqualTo(ROWS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mirror", "feed"})
+    void badValueNamesTheRecalculationThatReadsTheCorrectedFile(String kind) throws Exception {
+        program.compile(source ->
+                source.replace("mirror(\"orders.csv", kind + "(\"orders.csv").replace(".recalculateOnChange()", ""));
+        program.appendOrder("s1,2026-03-03T08:00:00Z,n/a");
+
+        assertThat(program.run().err().strip())
+                .containsOnlyOnce("cannot be read")
+                .doesNotContain("JSON")
+                .endsWith(
+                        "\"n/a\" is not a valid long. Correct the file or its format (withNullTexts) and use this"
+                                + " program's `recalculate --reread orders`, or skip this record with --skip 'orders.csv line 6'");
+
+        program.correctOrders("n/a", "40");
+        Run corrected = program.run("recalculate", "--reread", "orders");
+        assertThat(corrected.exitCode()).as(corrected.err()).isZero();
+        assertThat(corrected.out()).contains("source.orders has read").doesNotContain("nothing new");
+        assertThat(program.rows()).containsExactly(ROWS.get(0), ROWS.get(1), "2026-03-03|Oslo|340");
     }
 
     @Test
@@ -114,12 +137,13 @@ class FirstPipelineIT {
         program.appendOrder("s1,2026-03-03T09:00:00Z,40");
         List<String> rows = List.of(ROWS.get(0), ROWS.get(1), "2026-03-03|Oslo|340");
 
-        assertThat(program.run().err()).contains("orders.csv line 6", "--skip TEXT");
-        assertThat(program.run("--skip", "orders.csv line 6").err()).contains("NA", "--skip TEXT");
+        assertThat(program.run().err()).contains("--skip 'orders.csv line 6'");
+        assertThat(program.run("--skip", "orders.csv line 6").err()).contains("NA", "--skip 'orders.csv line 7'");
         assertThat(program.run("--skip", "orders.csv line 1").exitCode()).isEqualTo(1);
         Run skipping = program.run("--skip", "NA");
         assertThat(skipping.exitCode()).as(skipping.err()).isZero();
-        assertThat(skipping.out()).contains("records=40 cause=dead_letter");
+        assertThat(skipping.out()).contains("40 set aside as late or bad").doesNotContain("cause=");
+        assertThat(skipping.err()).contains("They are in topic revenue-dead-letters");
         assertThat(program.rows()).isEqualTo(rows);
         assertThat(program.run("plan").out()).contains("41 records may be skipped", "source.orders: orders.csv line 6");
 
@@ -306,11 +330,13 @@ class FirstPipelineIT {
     }
 
     @Test
-    void malformedLineNamesAKeyThatAppliesToTheSourceInJava() throws Exception {
+    void malformedLineIsOneLineAndAKeyOfTheSourceInJavaSkipsIt() throws Exception {
         program.appendOrder("s1,too,many,columns");
         String remedy = "source.orders.errors.tolerance=all";
 
-        assertThat(program.run().err()).hasLineCount(1).contains("orders.csv line 6", "--set " + remedy);
+        assertThat(program.run().err())
+                .hasLineCount(1)
+                .contains("Remove the cause, or skip this record with --skip 'orders.csv line 6'");
         assertThat(program.run("--set", "source.order.errors.tolerance=all").err())
                 .contains("expected one of [source.shops, source.orders");
 
