@@ -70,7 +70,9 @@ class ChangedKeyFieldsIT {
     private void assertRefused(String key, String shop, String fields) {
         assertThatThrownBy(() -> count(key, shop, "String a"))
                 .hasMessageContainingAll(
-                        "store counts", "from (city, shop (id integer)) to " + fields, "give it a new name");
+                        "store counts",
+                        "from (city, shop (id integer)) to " + fields,
+                        "do not find the existing entries");
     }
 
     /** Compiles records with these components, counts one more order, and returns the count. */

@@ -21,6 +21,7 @@ import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.serde.JsonSerde;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -133,10 +134,11 @@ class ChangedTopologyIT {
                 "state.names",
                 proposed("state.names", refusal));
         assertThat(results).isEqualTo(Map.of("count", 101L, "sum", 202L, "max", 2L));
-        List<String> names = Pattern.compile("Materialized.as\\(\"(.*)\"")
-                .matcher(refusal)
+        List<String> names = Pattern.compile("=([A-Z-]+-STORE-\\d+)(?=,|$)")
+                .matcher(proposed("state.names", refusal))
                 .results()
                 .map(each -> each.group(1))
+                .sorted(Comparator.comparing(name -> name.replaceAll("\\D", "")))
                 .toList();
         run(1, statistics(filters, names), "default.dsl.store", stores);
         assertThat(results).isEqualTo(Map.of("count", 102L, "sum", 204L, "max", 2L));
@@ -180,7 +182,8 @@ class ChangedTopologyIT {
         });
 
         assertThat(refusal(builder -> filtered(builder, 0).groupByKey().count()))
-                .contains("or has become " + FIRST);
+                .contains(
+                        "the store of an earlier count is no longer in the topology, or has become the store of count (");
     }
 
     @Test

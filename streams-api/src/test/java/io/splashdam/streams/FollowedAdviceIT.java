@@ -155,9 +155,9 @@ class FollowedAdviceIT {
         Function<StreamsBuilder, KStream<?, ?>> renamed =
                 builder -> countRows(changedTable(change, true, builder), "rows2");
         String refusal = refusal(renamed);
-        assertThat(refusal).contains("new names are intended");
+        assertThat(refusal).containsPattern(ALLOW + "=\\S*rows2");
 
-        run("b2 c31 .", renamed, ALLOW, confirmation(refusal.substring(refusal.indexOf("intended"))));
+        run("b2 c31 .", renamed, ALLOW, confirmation(refusal.substring(refusal.lastIndexOf(ALLOW))));
 
         assertThat(results).endsWith(rows);
     }

@@ -194,7 +194,7 @@ class PipelineFileIT {
 
         assertThat(changed.exitCode()).isEqualTo(5);
         assertThat(changed.out()).contains("\"conflict\":true");
-        assertThat(changed.err()).contains("does not match its state:\n  store ");
+        assertThat(changed.err()).contains("does not match its state:\n  the store ");
         assertThat(unchanged.exitCode()).isZero();
         assertThat(unchanged.out())
                 .contains(" kept ", "Application sums-a has ", "    reads   raw\n", "    writes  result\n");

@@ -101,13 +101,13 @@ class PlanBesideServiceIT {
     }
 
     private void expectAnswers() throws IOException {
-        assertThat(plan(program(RUNNING), 0)).startsWith("Nothing has changed").contains(" kept ", "INPUT ");
+        assertThat(plan(program(RUNNING), 0)).containsSubsequence(" kept ", "INPUT ", "\n\nNothing has changed");
         assertThat(plan(program(RUNNING.withFactor(2)), 0))
-                .startsWith("The next run continues with the present results")
+                .contains("\n\nThe next run continues with the present results")
                 .contains("app.daily: its code or settings have changed", "`recalculate`")
                 .doesNotContain("obstacle");
         assertThat(plan(program(RUNNING.withFactor(2)).recalculateOnChange(), 0))
-                .startsWith("The next run recalculates app.daily")
+                .contains("\n\nThe next run recalculates app.daily")
                 .contains("serve --recalculate")
                 .doesNotContain("obstacle");
 

@@ -120,7 +120,7 @@ class RecalculationIT extends ShopFixture {
         }
 
         try (Pipeline pipeline = build(doubled)) {
-            assertThat(pipeline.plan().toString()).contains("have changed, and apply since the start at 20");
+            assertThat(pipeline.plan().toString()).contains("have changed; the change took effect at 20");
             pipeline.accept();
         }
 

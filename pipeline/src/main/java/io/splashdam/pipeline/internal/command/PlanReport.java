@@ -56,25 +56,26 @@ public record PlanReport(PrintStream out, boolean isJson) {
         }
     }
 
-    /** Prints the answer and then the details, and throws the refusal of the plan. */
+    /** Prints the details and then the answer, and throws the refusal of the plan. */
     void print(PipelinePlan plan) {
         if (isJson) {
             out.println(Json.line(new Document(plan)));
         } else {
-            out.println(plan.answer());
-            printRecalculation(plan);
-            out.println();
             plan.applications().forEach(each -> out.println(each.text()));
             printStates(plan);
             printStorage(plan);
             printSkips(plan.skips());
+            printRecalculation(plan.recalculation());
+            printAnswer(plan);
         }
         if (plan.refusal() != null) {
             throw plan.refusal();
         }
     }
 
-    private void printRecalculation(PipelinePlan plan) {
+    private void printAnswer(PipelinePlan plan) {
+        out.println();
+        out.println(plan.answer());
         Recalculation recalculation = plan.recalculation();
         if (recalculation.steps().isEmpty()) {
             return;
@@ -83,6 +84,12 @@ public record PlanReport(PrintStream out, boolean isJson) {
             out.println("A service does that only with " + PipelineRemedies.recalculate(true) + ".");
         } else if (plan.refusal() == null) {
             out.println(Refusals.answers(List.of(), recalculation.obstacles()) + ".");
+        }
+    }
+
+    private void printRecalculation(Recalculation recalculation) {
+        if (recalculation.steps().isEmpty()) {
+            return;
         }
         out.println();
         out.println("A recalculation has these steps:");

@@ -9,6 +9,7 @@ import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
 import io.splashdam.pipeline.internal.recalculate.Choices;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
+import io.splashdam.pipeline.internal.runtime.StartChecks;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
@@ -74,6 +75,10 @@ final class Runner {
             terminal.out().flush();
             if (accepted.isEmpty()) {
                 terminal.err().println("there is nothing to accept");
+            }
+            String conflicts = new StartChecks(run.instance()).explainConflicts();
+            if (!conflicts.isEmpty()) {
+                terminal.err().println("Accepting does not change the state, so this conflict remains.\n" + conflicts);
             }
         } catch (RuntimeException e) {
             throw withExitCode(e);

@@ -38,8 +38,16 @@ public record SkipLog(LogClient logClient, PipelineRecords records) {
     /** Stores a decision, after it has created the topic for the dead letter. */
     void allow(String part, String deadLetterTopic, FailedRecord record, String error) {
         createTopic(deadLetterTopic);
-        String shown = error.substring(0, Math.min(error.length(), MAX_ERROR_CHARS));
-        records.put(SKIP, name(part, record), new Skip(part, shown));
+        records.put(SKIP, name(part, record), new Skip(part, shortened(error)));
+    }
+
+    /** Cuts a long error after a word, unless that would lose more than half of the allowed length. */
+    static String shortened(String error) {
+        if (error.length() <= MAX_ERROR_CHARS) {
+            return error;
+        }
+        int space = error.lastIndexOf(' ', MAX_ERROR_CHARS - 1);
+        return error.substring(0, space > MAX_ERROR_CHARS / 2 ? space : MAX_ERROR_CHARS - 1) + "…";
     }
 
     List<Skip> all() {

@@ -274,7 +274,7 @@ final class Review {
                 .map(Part::toString)
                 .toList();
         boolean hasApplied = !reason.since().isEmpty() && isStored(part, reason);
-        String text = reason.text() + (hasApplied ? ", and apply since the start at " + reason.since() : "");
+        String text = reason.text() + (hasApplied ? "; the change took effect at " + reason.since() : "");
         return new Difference(part.toString(), reason.cause().kind(), text, affected);
     }
 

@@ -74,10 +74,17 @@ final class PlanPreview {
                 plan.text() + notes.stream().map(note -> "  " + note + "\n").collect(Collectors.joining()));
     }
 
-    /** Explains the conflicts of all applications, if there are any, with the keys that the pipeline's file needs. */
     static void throwConflicts(PartGraph parts, List<StartPreview> previews, Remedy remedy) {
+        String conflicts = explainConflicts(parts, previews, remedy);
+        if (!conflicts.isEmpty()) {
+            throw new PipelineException(Reason.CONFLICT, conflicts);
+        }
+    }
+
+    /** Explains the conflicts of all applications, with the keys that the pipeline needs. Returns an empty text if there are none. */
+    static String explainConflicts(PartGraph parts, List<StartPreview> previews, Remedy remedy) {
         String recalculate = "To replay the log with the new topology, use " + remedy + ".";
-        String conflicts = IntStream.range(0, previews.size())
+        return IntStream.range(0, previews.size())
                 .filter(index -> previews.get(index).hasConflicts())
                 .mapToObj(index -> {
                     String prefix = previews.size() == 1
@@ -86,9 +93,6 @@ final class PlanPreview {
                     return previews.get(index).explainConflicts(prefix, recalculate);
                 })
                 .collect(Collectors.joining("\n"));
-        if (!conflicts.isEmpty()) {
-            throw new PipelineException(Reason.CONFLICT, conflicts);
-        }
     }
 
     private static Stream<State> states(StartPreview preview) {

@@ -80,6 +80,17 @@ public final class StartChecks {
                 .collect(Collectors.toSet());
     }
 
+    /** Explains why topologies do not match their state. Returns an empty text if they do, or if that is unknown. */
+    public String explainConflicts() {
+        try {
+            return PlanPreview.explainConflicts(parts, previews(), PipelineRemedies.recalculate(false));
+        } catch (RuntimeException e) {
+            // The next start reports this failure.
+            log.debug("The state cannot be compared with the topologies", e);
+            return "";
+        }
+    }
+
     /** Runs all checks, and then creates the missing topics. A refusal leaves the log unchanged. */
     void checkAndCreateTopics(boolean isService) {
         List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);

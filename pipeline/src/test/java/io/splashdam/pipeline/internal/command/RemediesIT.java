@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Follows the remedies that messages name for a program and for Java. {@code ResetIT} in {@code app} does so for the tool. */
 class RemediesIT extends SavedStateFixture {
+    private static final String CONFIRMATION = "state.changes.allow=counts,KSTREAM-AGGREGATE-STATE-STORE-0000000002";
+
     private String address = "";
 
     @Test
@@ -31,6 +33,38 @@ class RemediesIT extends SavedStateFixture {
                 .doesNotContain("splashdam reset");
         execute(windows(2), "recalculate", 0);
         execute(windows(2), "run", 0);
+    }
+
+    @Test
+    void otherWindowsHaveOneRemedyAndNoGeneratedName() throws Exception {
+        run(unnamedWindows(1), "a", 1);
+
+        assertThat(withoutLines(execute(unnamedWindows(2), "run", 5))).endsWith("""
+                The topology of application p-a does not match its state:
+                  the store of count has data of another definition: it has changed its windows from 3600000 ms to 7200000 ms
+                To replay the log with the new topology, use this program's `recalculate`.
+                """);
+        assertThat(withoutLines(execute(unnamedWindows(2), "plan", 5)))
+                .containsSubsequence(
+                        "writes  a repartition topic to stage 2", "store of count", "A start would be refused")
+                .doesNotContain("KSTREAM-");
+        assertThat(execute(unnamedWindows(2), "accept", 0))
+                .contains("Accepting does not change the state, so this conflict remains.", "`recalculate`");
+    }
+
+    @Test
+    void confirmationOfAnEmptyStoreNamesItsEffectAndWorksAtOnce() throws Exception {
+        run(unnamedWindows(1), "a", 1);
+
+        assertThat(withoutLines(execute(windows(2), "run", 5)))
+                .containsSubsequence(
+                        "the store counts of count would start empty",
+                        "the store of an earlier count is no longer in the topology\n"
+                                + "To replay the log with the new topology, use this program's `recalculate`.\n"
+                                + "To go on with results that lack the earlier records and can overwrite complete ones,")
+                .endsWith(" add --set " + CONFIRMATION + " to the arguments.\n");
+        execute(windows(2), "run --set " + CONFIRMATION, 0);
+        assertThat(execute(windows(2), "accept", 0)).doesNotContain("conflict");
     }
 
     @Test
@@ -111,6 +145,17 @@ class RemediesIT extends SavedStateFixture {
         try (Pipeline pipeline = definition.build(Embedded.on(broker))) {
             return pipeline.plan().toString();
         }
+    }
+
+    private static String withoutLines(String text) {
+        return text.replaceAll(" \\(\\w+\\.java:\\d+\\)", "");
+    }
+
+    private PipelineBuilder unnamedWindows(int hours) {
+        return pipeline(builder -> in(builder)
+                .groupBy((key, value) -> value)
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(hours)))
+                .count());
     }
 
     private PipelineBuilder windows(int hours) {

@@ -176,10 +176,10 @@ public final class ChangeCheck {
         if (exchange.isRefused()
                 || (!plan.conflicts().isEmpty()
                         && settings.text("state.changes").equals("fail"))) {
-            throw new StartFailure(StartFailure.Kind.CHANGED_STATE, plan.explanation(""));
+            throw new StartFailure(StartFailure.Kind.CHANGED_STATE, plan.explanation());
         }
         if (new Comparison(declared, stored, names).taskCountChanges().anyMatch(TaskCountChange::isRefused)) {
-            throw new StartFailure(StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC, plan.explanation(""));
+            throw new StartFailure(StartFailure.Kind.MISCONFIGURED_INTERNAL_TOPIC, plan.explanation());
         }
         for (String entry : settings.list(StatePlan.ALLOW)) {
             String name = entry.replaceFirst("@.*", "");
@@ -195,7 +195,7 @@ public final class ChangeCheck {
     /** Logs the changes and records the definitions. Called after all checks, and before the first record. */
     public void record(long nowMs) {
         if (!plan.conflicts().isEmpty()) {
-            log.warn("{}\nIt starts anyway, because state.changes is warn.", plan.explanation(""));
+            log.warn("{}\nIt starts anyway, because state.changes is warn.", plan.explanation());
         }
         reportTwins();
         if (exchange() == ExchangeMode.LOCAL && settings.exchange(logClient) != ExchangeMode.LOCAL) {
@@ -225,7 +225,9 @@ public final class ChangeCheck {
                 log.warn(
                         "Application {} no longer uses its {}. The topic, if any, is not deleted",
                         applicationId,
-                        change.label());
+                        change.label().contains(change.name())
+                                ? change.label()
+                                : change.label() + ", " + change.name());
                 changed.put(change.name(), stored.definition(change.name()).with(StoreDefinition.GIVEN_UP, "true"));
             }
         }

@@ -127,7 +127,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 : change(
                         store,
                         change.outcome(),
-                        "has the same definition as " + twin.label() + ", and one of them is new; give that one a name",
+                        "has the same definition as the " + twin.label()
+                                + ", and one of them is new; give that one a name",
                         "");
     }
 
@@ -245,7 +246,7 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
 
     private static StateChange change(
             DeclaredState.Store store, StateChange.Outcome outcome, String problem, String confirmation) {
-        return new StateChange(store.name(), "store " + store.label(), outcome, problem, confirmation);
+        return new StateChange(store.name(), store.label(), outcome, problem, confirmation);
     }
 
     private StateChange ofUnusedStore(String store) {
@@ -254,17 +255,38 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         String problem = "";
         if (store.contains(SubTopology.COPY)) {
             // The original has the same rows.
-            return new StateChange(store, "store " + store, StateChange.Outcome.GIVEN_UP, "", store);
+            return new StateChange(store, unusedLabel(store), StateChange.Outcome.GIVEN_UP, "", store);
         }
         DeclaredState.Store twin = keptTwin(store, definition);
         if (twin != null) {
-            problem = "is no longer in the topology, or has become " + twin.label() + ", which has the same definition";
+            problem = "is no longer in the topology, or has become the " + twin.label()
+                    + ", which has the same definition";
         } else if ((isBuffer || GeneratedNames.isGenerated(store)) && stored.hasData(store)) {
             problem = isBuffer
                     ? "is no longer in the topology, and may hold records that were never forwarded"
                     : "is no longer in the topology";
         }
-        return new StateChange(store, "store " + store, StateChange.Outcome.GIVEN_UP, problem, store);
+        return new StateChange(store, unusedLabel(store), StateChange.Outcome.GIVEN_UP, problem, store);
+    }
+
+    /** Keeps a generated name only if no earlier start has recorded the method, as after a run of Kafka Streams. */
+    private String unusedLabel(String store) {
+        String method = stored.definition(store).get(StoreDefinition.METHOD);
+        return GeneratedNames.isGenerated(store) && !method.isEmpty()
+                ? "store of an earlier " + method
+                : "store " + store;
+    }
+
+    private String topicLabel(String topic) {
+        if (!GeneratedNames.isGenerated(topic)) {
+            return "repartition topic " + topic;
+        }
+        return declared.stores().stream()
+                .filter(store ->
+                        store.topicsOfTask().contains(topic) && !store.call().isEmpty())
+                .map(store -> "repartition topic before " + store.call())
+                .findFirst()
+                .orElse("unnamed repartition topic");
     }
 
     /** Returns a store with data that only its number distinguishes from this one, so that it may have the wrong data. */
@@ -293,11 +315,11 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 mayBeOfAnother && stored.hasUnread().test(storedName)
                         ? new StateChange(
                                 topic,
-                                "repartition topic " + topic,
+                                topicLabel(topic),
                                 StateChange.Outcome.CHANGED,
                                 "has unread records that may be those of another operator",
                                 topic)
-                        : new StateChange(topic, "repartition topic " + topic, StateChange.Outcome.KEPT, "", ""));
+                        : new StateChange(topic, topicLabel(topic), StateChange.Outcome.KEPT, "", ""));
     }
 
     private static String withoutCutNumber(String topic) {
@@ -316,6 +338,6 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         String problem = stored.hasUnread().test(topic)
                 ? "is no longer in the topology, but has unread records, which would be lost"
                 : "";
-        return new StateChange(topic, "repartition topic " + topic, StateChange.Outcome.GIVEN_UP, problem, topic);
+        return new StateChange(topic, topicLabel(topic), StateChange.Outcome.GIVEN_UP, problem, topic);
     }
 }

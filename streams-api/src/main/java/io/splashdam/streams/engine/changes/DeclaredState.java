@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.changes;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
+import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.dsl.TaggedCodec;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
@@ -68,8 +69,12 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             List<StoreSchemas> schemas,
             @Nullable StoreClasses classes,
             boolean isRoutedByKey) {
+        /** Returns how messages name it, such as {@code store of count (Pages.java:30)}. */
         String label() {
-            return call.isEmpty() ? name : name + " of " + call;
+            if (call.isEmpty()) {
+                return "store " + name;
+            }
+            return GeneratedNames.isGenerated(name) ? "store of " + call : "store " + name + " of " + call;
         }
 
         boolean has(String field, String value) {

@@ -9,7 +9,9 @@ import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -125,15 +127,30 @@ public record ExecutionPlan(
                         : " on one active instance (exchange=local), because " + reasonForOneInstance() + ".\n");
         text.append("  " + threads().explain() + "\n");
         int number = 0;
-        for (Stage stage : stages()) {
+        List<Stage> stages = stages();
+        for (Stage stage : stages) {
             text.append("  Stage " + ++number + ": " + tasks(stage.tasks) + " (" + stage.id + "_*)\n");
-            stage.reads.forEach(topic -> text.append("    reads   " + topic + remarks(stage, topic) + "\n"));
+            stage.reads.forEach(topic -> text.append(
+                    "    reads   " + topicLabel(topic, "from", stages, Stage::writes) + remarks(stage, topic) + "\n"));
             stage.calls.forEach(call -> text.append("    runs    " + call + "\n"));
-            stage.writes.forEach(topic -> text.append("    writes  " + topic + "\n"));
+            stage.writes.forEach(
+                    topic -> text.append("    writes  " + topicLabel(topic, "to", stages, Stage::reads) + "\n"));
             stage.costs.forEach(cost -> text.append("    cost    " + cost + "\n"));
         }
         findings.forEach(finding -> text.append("  Warning: " + finding + "\n"));
         return text.toString();
+    }
+
+    /** Names a repartition topic without a name of its own after the stages at its other end. */
+    private String topicLabel(
+            String topic, String direction, List<Stage> stages, Function<Stage, List<String>> otherEnd) {
+        if (!topology.isRepartition(topic) || !CallSite.isGenerated(topic)) {
+            return topic;
+        }
+        return IntStream.range(0, stages.size())
+                .filter(index -> otherEnd.apply(stages.get(index)).contains(topic))
+                .mapToObj(index -> "stage " + (index + 1))
+                .collect(Collectors.joining(" and ", "a repartition topic " + direction + " ", ""));
     }
 
     private String remarks(Stage stage, String topic) {

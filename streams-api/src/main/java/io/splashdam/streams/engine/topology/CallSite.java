@@ -49,7 +49,7 @@ public record CallSite(String method, String place, int number) {
     }
 
     /** Returns true if the DSL has generated a name, such as {@code KSTREAM-SINK-0000000004}. Messages omit such names. */
-    static boolean isGenerated(String name) {
+    public static boolean isGenerated(String name) {
         return GENERATED.matcher(name).find();
     }
 

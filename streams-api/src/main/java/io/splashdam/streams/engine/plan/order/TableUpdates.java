@@ -117,8 +117,8 @@ public final class TableUpdates {
             return cachedStore(vertex, node)
                     .filter(store ->
                             !vertex.subTopology().childrenOf(node.name()).isEmpty() && !mayCacheWithWatermarks(node))
-                    .map(store ->
-                            "forwards each update of store " + store + ", because watermarks must not overtake them")
+                    .map(store -> "forwards each update of " + storeLabel(store)
+                            + ", because watermarks must not overtake them")
                     .orElse("");
         }
         boolean hasReaders = node instanceof SinkNode sink
@@ -128,12 +128,18 @@ public final class TableUpdates {
         if (stores.isEmpty()) {
             return "";
         }
-        return "needs each update of store " + String.join(" and ", stores)
+        return "needs each update of "
+                + stores.stream().map(this::storeLabel).distinct().collect(Collectors.joining(" and "))
                 + (hasReaders ? " for the readers of its topic" : "")
                 + mergedSinks().stream()
                         .filter(merged -> merged.path.contains(node.name()))
                         .map(merged -> "; the results for topic " + merged.sink.topic() + " are merged again")
                         .collect(Collectors.joining());
+    }
+
+    private String storeLabel(String store) {
+        String label = vertex.application().topology().storeLabel(store);
+        return label.startsWith("of ") ? "the store " + label : "store " + store;
     }
 
     private Stream<TopologyNode> parents(TopologyNode node) {
