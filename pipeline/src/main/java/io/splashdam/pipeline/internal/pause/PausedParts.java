@@ -14,7 +14,6 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.FailedRecord;
-import io.splashdam.streams.engine.operator.UnreadableRecord;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -126,8 +125,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     // ---------------------------------------------------------------- called by the threads of the parts
 
     private boolean onFailure(SupervisedPart part, Throwable failure, @Nullable FailedRecord record) {
-        if (record != null
-                && isAllowed(part, record, describe(failure), failure.getCause() instanceof UnreadableRecord)) {
+        if (record != null && isAllowed(part, record, describe(failure), FailedRecord.isUnreadable(failure))) {
             part.allowSkip(record);
             return true;
         }

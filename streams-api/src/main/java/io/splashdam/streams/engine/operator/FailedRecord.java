@@ -19,6 +19,11 @@ public record FailedRecord(String topic, int partition, long offset, String deta
         return withChecksum(place, Arrays.hashCode(bytes));
     }
 
+    /** Returns true if an application has failed because a serde cannot read the record. */
+    public static boolean isUnreadable(Throwable failure) {
+        return failure.getCause() instanceof UnreadableRecord;
+    }
+
     private static FailedRecord withChecksum(String place, int checksum) {
         return new FailedRecord("", -1, -1, place + " (checksum " + Integer.toHexString(checksum) + ")");
     }
