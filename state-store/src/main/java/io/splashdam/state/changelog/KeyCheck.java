@@ -76,9 +76,10 @@ final class KeyCheck {
     }
 
     private StateException otherKind(String found) {
-        return new StateException("The changelog of store " + store.name() + " contains " + found
-                + ", but the topology now has a " + name(store.shape().kind())
-                + " with this name. Let the store start empty with another name, or recalculate or reset the application");
+        return new StateException(
+                "The changelog of store " + store.name() + " contains " + found
+                        + ", but the topology now has a " + name(store.shape().kind())
+                        + " with this name. Let the store start empty with another name, or recalculate or reset the application");
     }
 
     private static String name(StoreShape.Kind kind) {

@@ -200,9 +200,10 @@ public final class RocksBackend implements StateBackend {
                     + " Let the store start empty with another name, or recalculate or reset the application");
         }
         if (compatibility == StoreFormat.Compatibility.INCOMPATIBLE) {
-            throw new StateException("Store " + spec.name() + " in " + directory + " was " + stored.describe()
-                    + ", but the topology now has " + expected.describe()
-                    + " with this name. Let the store start empty with another name, or recalculate or reset the application");
+            throw new StateException(
+                    "Store " + spec.name() + " in " + directory + " was " + stored.describe()
+                            + ", but the topology now has " + expected.describe()
+                            + " with this name. Let the store start empty with another name, or recalculate or reset the application");
         }
         if (expected.losesSourceTopicOf(stored)
                 && spec.shape().equals(StoreShape.KEY_VALUE)
