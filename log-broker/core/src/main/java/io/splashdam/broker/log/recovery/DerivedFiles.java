@@ -104,7 +104,8 @@ final class DerivedFiles {
         for (Segment segment : all) {
             long base = segment.baseOffset();
             if (stored.hasAborts(base)) {
-                isIntact &= segment.transactions().verify(stored.abortsDigest(base), knownTo) || base >= knownTo;
+                boolean isVerified = segment.transactions().verify(stored.abortsDigest(base), knownTo);
+                isIntact &= (isVerified && stored.knowsAborts()) || base >= knownTo;
                 segment.transactions().truncateTo(knownTo);
                 segment.transactions().drop();
             }

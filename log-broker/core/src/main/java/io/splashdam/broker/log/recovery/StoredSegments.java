@@ -28,6 +28,7 @@ final class StoredSegments {
     private final NavigableMap<Long, Integer> fileSizes = new TreeMap<>();
     private final Set<Long> transactionIndexes = new HashSet<>();
     private final NavigableMap<Long, SegmentList.Entry> listed;
+    private final boolean isListDamaged;
 
     /** Completes or undoes what a crash has interrupted, and lists the files. */
     StoredSegments(Disk disk, String directory, FoundDamage damage) throws IOException {
@@ -51,6 +52,7 @@ final class StoredSegments {
             }
         }
         listed = names.contains(SegmentList.FILE) ? SegmentList.read(disk, directory) : new TreeMap<>();
+        isListDamaged = listed.isEmpty() && names.contains(SegmentList.FILE) && SegmentList.isDamaged(disk, directory);
     }
 
     private void add(String name) throws IOException {
@@ -161,6 +163,11 @@ final class StoredSegments {
     /** Returns whether a segment has a transaction index, or should have one. */
     boolean hasAborts(long baseOffset) {
         return transactionIndexes.contains(baseOffset) || abortsDigest(baseOffset) != Digests.NONE;
+    }
+
+    /** Returns false if the digests of the transaction indexes are lost, so that a damaged index could look like an empty one. */
+    boolean knowsAborts() {
+        return !isListDamaged;
     }
 
     int abortsDigest(long baseOffset) {

@@ -69,6 +69,11 @@ public final class SegmentList {
         return entries;
     }
 
+    /** Returns true if the checksum of an existing file does not match. An intact file can have no entries too. */
+    public static boolean isDamaged(Disk disk, String directory) throws IOException {
+        return CheckedText.decode(LogFiles.read(disk, directory + '/' + FILE)) == null;
+    }
+
     /** Writes the file if these segments differ from it. Their transaction indexes must have been written. */
     public void update(Segment[] all) throws IOException {
         List<Entry> entries = new ArrayList<>(all.length);
