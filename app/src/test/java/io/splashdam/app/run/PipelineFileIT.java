@@ -72,7 +72,7 @@ class PipelineFileIT {
         TestPipelines.append(temp, List.of(TestPipelines.json("k", 1_000, 3)));
         CommandRun first = CommandRun.of("run", file, "--embedded", data);
         assertThat(first.exitCode()).as(first.err()).isZero();
-        assertThat(first.err()).contains("Later runs can still add records");
+        assertThat(first.err()).contains("write them now with --close-windows");
 
         TestPipelines.append(temp, List.of(TestPipelines.json("k", 2_000, 4)));
         CommandRun second = CommandRun.of("run", file, "--embedded", data);

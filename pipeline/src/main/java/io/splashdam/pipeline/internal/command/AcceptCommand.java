@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Keep the results of a pipeline although a recalculation would change them.",
             "Later runs no longer report that, and the corrected lines of a file are ignored.",
+            "Fails with 5 if a topology still does not match its state.",
             ""
         })
 public final class AcceptCommand extends PipelineCommand {

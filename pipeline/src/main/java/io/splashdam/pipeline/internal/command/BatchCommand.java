@@ -34,17 +34,9 @@ abstract class BatchCommand extends PipelineCommand {
 
     @Override
     final void execute() {
-        PipelineDefinition definition = definition();
-        hasEnded = process(definition, closesWindows ? Goal.END : Goal.END_KEEPING_WINDOWS);
+        hasEnded = process(definition(), closesWindows ? Goal.END : Goal.END_KEEPING_WINDOWS);
         if (!hasEnded) {
             throw new CommandFailure(ExitCode.FAILED, "stopped before the end of the input", "the next run continues");
-        }
-        if (!closesWindows
-                && definition.graph().applications().stream()
-                        .anyMatch(each -> each.outline().canLeaveWindowsOpen())) {
-            terminal.err()
-                    .println(
-                            "Later runs can still add records to the newest windows. If no more input will come, finish them with --close-windows.");
         }
     }
 

@@ -53,4 +53,13 @@ record RunReport(Terminal terminal, boolean isJson, boolean showsAddresses, Look
             terminal.err().println("`plan` shows how to repair that.");
         }
     }
+
+    /** Called after a bounded run that has left its last windows open. Closing them is useful only if results wait for that. */
+    void onWindowsKept(PipelineSummary summary) {
+        if (!summary.waiting().isEmpty()) {
+            terminal.err()
+                    .println("The waiting results follow in a later run."
+                            + " If no more input will come, write them now with --close-windows.");
+        }
+    }
 }

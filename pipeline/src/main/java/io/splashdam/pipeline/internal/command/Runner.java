@@ -65,7 +65,7 @@ final class Runner {
         }
     }
 
-    /** Keeps the results although a recalculation would change them, and prints what has been accepted. */
+    /** Keeps the results although a recalculation would change them, and prints what has been accepted. Fails if a conflict of state remains. */
     void accept(Terminal terminal, boolean isJson) {
         try (var log = OpenedLog.of(definition.settings(), true);
                 var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
@@ -81,7 +81,10 @@ final class Runner {
             }
             String conflicts = new StartChecks(run.instance()).explainConflicts();
             if (!conflicts.isEmpty()) {
-                terminal.err().println("Accepting does not change the state, so this conflict remains.\n" + conflicts);
+                throw new CommandFailure(
+                        ExitCode.CONFLICT,
+                        "accepting does not change the state, so this conflict remains.\n" + conflicts,
+                        "");
             }
         } catch (RuntimeException e) {
             throw withExitCode(e);
@@ -229,6 +232,9 @@ final class Runner {
             report.onEnd(summary, dropped());
             if (incomplete != null) {
                 throw incomplete;
+            }
+            if (hasEnded && goal == Goal.END_KEEPING_WINDOWS) {
+                report.onWindowsKept(summary);
             }
             return hasEnded;
         }

@@ -11,6 +11,7 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.ResetState;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.TimeWindows;
 import java.io.ByteArrayOutputStream;
@@ -48,8 +49,8 @@ class RemediesIT extends SavedStateFixture {
                 .containsSubsequence(
                         "writes  a repartition topic to stage 2", "store of count", "A start would be refused")
                 .doesNotContain("KSTREAM-");
-        assertThat(execute(unnamedWindows(2), "accept", 0))
-                .contains("Accepting does not change the state, so this conflict remains.", "`recalculate`");
+        assertThat(execute(unnamedWindows(2), "accept", 5))
+                .contains("accepting does not change the state, so this conflict remains.", "`recalculate`");
     }
 
     @Test
@@ -120,13 +121,21 @@ class RemediesIT extends SavedStateFixture {
     }
 
     @Test
-    void onlyAProgramWithWindowsIsToldHowToCloseThem() {
+    void onlyAProgramWhoseResultsWaitIsToldToCloseItsWindows() {
         write("a", 1);
         PipelineBuilder unique =
                 pipeline(builder -> in(builder).deduplicate(Duration.ofDays(1)).to("out"));
+        PipelineBuilder finalCounts = pipeline(builder -> in(builder)
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .count(Materialized.as("final-counts")));
 
         assertThat(execute(unique, "run", 0)).doesNotContain("--close-windows");
-        assertThat(execute(windows(1), "recalculate", 0)).contains("--close-windows");
+        assertThat(execute(windows(1), "recalculate", 0)).doesNotContain("--close-windows");
+        assertThat(execute(finalCounts, "recalculate", 0)).contains("--close-windows");
+        assertThat(execute(finalCounts, "run", 0)).contains("nothing new", "--close-windows");
+        assertThat(execute(finalCounts, "run --close-windows", 0)).doesNotContain("--close-windows");
     }
 
     @Test
