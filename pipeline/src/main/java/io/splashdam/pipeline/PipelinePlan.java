@@ -112,7 +112,10 @@ public record PipelinePlan(
     /** Says in one sentence what the next start would do. Each difference follows in a line of its own. */
     public String answer() {
         StringBuilder text = new StringBuilder(outcome());
-        recalculation.differences().forEach(each -> text.append("\n  " + each));
+        for (Difference each : recalculation.differences()) {
+            // A part that the run recalculates is neither blocked nor stale.
+            text.append("\n  " + (isRecalculatedAtStart ? each.part() + ": " + each.reason() : each));
+        }
         return text.toString();
     }
 

@@ -37,7 +37,7 @@ final class DelaysDemo {
                   |     topPerWindow       makes one list of the top 3 for each airport and day
                   |     flatMapValues      splits each list into its 3 rows
                   v
-              ranking                      a topic, which a sink copies to temporary files
+              ranking                      a topic, which a sink (an output) copies to temporary files
 
             The first table shows how many records went in and out of each step, and why the numbers differ.
 

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Edits a pipeline after its first run, as in the examples of ADR 184. */
 @Timeout(120)
@@ -128,6 +130,50 @@ class RecalculationIT extends ShopFixture {
         assertThat(input.found(SPLIT)).isEqualTo(before);
         recalculate(doubled, new RecalculateOptions().all());
         expectFresh(SPLIT.withFactor(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void editedMirrorAppliesAChangedFormulaToEarlierRecordsOnlyOnRequest(boolean isAccepted) throws Exception {
+        run(program(SPLIT));
+        ShopFiles.Results before = input.found(SPLIT);
+        PipelineBuilder doubled = program(SPLIT.withFactor(2));
+        run(doubled);
+        if (isAccepted) {
+            accept(doubled);
+        }
+        input.correct("march", 1, 650);
+
+        assertThat(failure(doubled))
+                .hasMessageContainingAll("march.csv", "would apply to all earlier records", ".allow(\"app.sales\")");
+        assertThat(input.found(SPLIT)).isEqualTo(before);
+
+        recalculate(doubled, new RecalculateOptions().allow("app.sales"));
+        expectFresh(SPLIT.withFactor(2));
+        input.correct("march", 1, 700);
+        run(doubled);
+        expectFresh(SPLIT.withFactor(2));
+    }
+
+    @Test
+    void changedRowOfAMirrorDoesNotApplyAChangedFormulaToEarlierRecords() throws Exception {
+        run(program(SPLIT));
+        ShopFiles.Results before = input.found(SPLIT);
+        PipelineBuilder doubled = program(SPLIT.withFactor(2));
+        input.cities.put("s1", "Bodo");
+        input.writeShops();
+
+        assertThat(failure(doubled)).hasMessageContaining("would apply to all earlier records");
+        accept(doubled);
+        run(doubled);
+
+        assertThat(input.found(SPLIT)).isEqualTo(before);
+    }
+
+    private void accept(PipelineBuilder program) {
+        try (Pipeline pipeline = build(program)) {
+            pipeline.accept();
+        }
     }
 
     @Test

@@ -11,7 +11,10 @@ public enum Cause {
     /** Events have been joined with other rows than a mirror has now. Each start finds this again, so it is not stored. */
     NEWER_ROWS(Kind.CHANGED),
 
-    /** The user has accepted an edit of a mirror. This is not reported, but a recalculation cannot use its topic. */
+    /**
+     * The user has accepted an edit of a mirror or of an application. This is not reported, but a recalculation cannot use the
+     * mirror's topic, and applies the application's present code to earlier records only if the user asks for it.
+     */
     ACCEPTED(Kind.CHANGED),
 
     /** A topic or a target still has the results of another part or of an undone version, or has lost results. */

@@ -18,7 +18,7 @@ import java.util.Map;
 
 /** Keeps the results of a pipeline, and forgets why a recalculation would change them. It can be repeated. */
 final class Acceptance {
-    private static final Reason ACCEPTED = new Reason(Cause.ACCEPTED, "an edit of its input has been accepted");
+    private static final Reason ACCEPTED = new Reason(Cause.ACCEPTED, "an edit has been accepted");
 
     private Acceptance() {}
 
@@ -46,12 +46,16 @@ final class Acceptance {
                 .filter(review::isTargetRemoved)
                 .forEach(sink -> acceptRemovedTarget(review, sink));
         List<String> keys = review.graph.parts().stream().map(Part::key).toList();
+        List<String> edited = review.graph.parts().stream()
+                .filter(part -> part.isApplication()
+                        ? review.entry(part).has(Cause.CHANGED)
+                        : sources.contains(part) && review.isMirror(part))
+                .map(Part::key)
+                .toList();
         review.changedEntries()
                 .update(Provenance.TYPE, keys, (key, entry) -> {
                     Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
-                    boolean isMirror =
-                            sources.stream().anyMatch(source -> source.key().equals(key) && review.isMirror(source));
-                    return isMirror ? accepted.with(ACCEPTED) : accepted;
+                    return edited.contains(key) ? accepted.with(ACCEPTED) : accepted;
                 })
                 .write();
         return review.differences(any -> true);

@@ -106,6 +106,9 @@ final class Obstacles {
         if (!plan.hasRunBefore(part)) {
             return;
         }
+        if (plan.appliesChangeUnasked(part)) {
+            add(part, "its code or settings have changed, and the present version would apply to all earlier records");
+        }
         part.outline().calls().forEach(call -> add(part, call + " would be called again for all records"));
         if (part.hasUnknownOutputs()) {
             add(part, "the topics that it chooses for each record would get the results twice");

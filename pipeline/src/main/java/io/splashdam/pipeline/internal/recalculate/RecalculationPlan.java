@@ -6,6 +6,7 @@ import io.splashdam.pipeline.ResetReport.Step;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.provenance.Cause;
+import io.splashdam.pipeline.internal.provenance.Provenance;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -127,6 +128,14 @@ final class RecalculationPlan {
     boolean hasRunBefore(Part part) {
         return review.hasResults(part)
                 || review.has(part, cause -> cause == Cause.CHANGED || cause == Cause.STALE || cause == Cause.CONFLICT);
+    }
+
+    /** Returns true if an application has results of earlier code, and the user has not asked to apply the present code to them. */
+    boolean appliesChangeUnasked(Part application) {
+        Provenance entry = review.entry(application);
+        return (entry.has(Cause.CHANGED) || entry.has(Cause.ACCEPTED))
+                && !entry.has(Cause.UNFINISHED)
+                && !isCause.test(application, Cause.CHANGED);
     }
 
     /** Returns true if a part still has results of its earlier version after the recalculation. */

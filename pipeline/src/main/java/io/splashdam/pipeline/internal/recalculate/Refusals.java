@@ -80,7 +80,8 @@ public final class Refusals {
                 PipelineException.Reason.INCOMPLETE,
                 "the results are incomplete. " + String.join(".\n", losses) + ".\n"
                         + (obstacles.isEmpty() ? "" : describe(obstacles))
-                        + "Each bounded run fails until you decide. " + answers(List.of(), obstacles));
+                        + "Later runs fail too, until you recalculate or accept them. "
+                        + answers(List.of(), obstacles));
     }
 
     static PipelineException repeated(List<Difference> repeats) {

@@ -6,6 +6,7 @@ import io.splashdam.pipeline.PipelineSummary.Unsent;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.provenance.Reason;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,11 @@ final class RunFindings {
         newChanges = review.newChanges().stream()
                 .filter(each -> each.kind() == Difference.Kind.CHANGED)
                 .map(each -> new Difference(
-                        each.part(), each.kind(), each.reason() + ", and apply from this run on", each.affected()))
+                        each.part(),
+                        each.kind(),
+                        each.reason() + ", and apply from this run on; to apply them to all input, use "
+                                + Remedy.RECALCULATE,
+                        each.affected()))
                 .toList();
         updatedLookups = review.updatedLookups();
     }
