@@ -166,8 +166,12 @@ class RecalculationIT extends ShopFixture {
         assertThat(failure(doubled)).hasMessageContaining("would apply to all earlier records");
         accept(doubled);
         run(doubled);
-
         assertThat(input.found(SPLIT)).isEqualTo(before);
+
+        input.correct("march", 1, 650);
+        assertThat(failure(doubled)).hasMessageContaining("recalculateOnChange() always allows that");
+        run(doubled.recalculateOnChange());
+        expectFresh(SPLIT.withFactor(2));
     }
 
     private void accept(PipelineBuilder program) {

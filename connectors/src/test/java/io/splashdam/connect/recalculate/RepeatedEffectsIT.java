@@ -505,6 +505,29 @@ class RepeatedEffectsIT {
         assertThat(pager.received()).hasSize(3).doesNotHaveDuplicates();
     }
 
+    /** The replay for the sink is followed by a second review, which may recalculate once more. */
+    @Test
+    void editedMirrorDoesNotRecalculateAnUnrelatedApplicationWithChangedCode() throws Exception {
+        Path orders = Files.writeString(directory.resolve("orders.csv"), "id,shop\no1,s1\no2,s2\n");
+        IntFunction<PipelineBuilder> version = number -> Pipeline.builder("shop")
+                .set("state.dir", directory.resolve("state").toString())
+                .source("orders", DataFiles.mirror(orders).as(CsvLines.of("shop")))
+                .sink("hook", "orders", HttpSink.single(pager.url()))
+                .application(
+                        "pages",
+                        builder -> builder.withTypes().stream("clicks", Consumed.of(String.class))
+                                .mapValues(page -> page + number)
+                                .to("pages"));
+        click(1, 1);
+        run(version.apply(1));
+        Files.writeString(orders, "id,shop\no3,s1\no2,s2\n");
+
+        PipelineSummary summary = run(version.apply(2));
+
+        assertThat(summary.recalculation().parts()).containsExactly("source.orders", "sink.hook");
+        assertThat(summary.application("pages").read()).isZero();
+    }
+
     @Test
     void furtherColumnOfAMirrorDoesNotSendAllOrdersAgain() throws Exception {
         Path orders = Files.writeString(directory.resolve("orders.csv"), "id,shop\n" + "o1,s1\n".repeat(101));

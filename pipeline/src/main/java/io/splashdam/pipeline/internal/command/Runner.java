@@ -79,7 +79,10 @@ final class Runner {
             if (accepted.isEmpty()) {
                 terminal.err().println("there is nothing to accept");
             }
-            String conflicts = new StartChecks(run.instance()).explainConflicts();
+            // With recalculate.on.change, the next run removes a conflict by itself.
+            String conflicts = definition.settings().recalculation().isOnChange()
+                    ? ""
+                    : new StartChecks(run.instance()).explainConflicts();
             if (!conflicts.isEmpty()) {
                 throw new CommandFailure(
                         ExitCode.CONFLICT,

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.streams.engine.pipeline.TopologyOutline;
 import io.splashdam.streams.engine.remedy.Remedy;
@@ -107,7 +108,10 @@ final class Obstacles {
             return;
         }
         if (plan.appliesChangeUnasked(part)) {
-            add(part, "its code or settings have changed, and the present version would apply to all earlier records");
+            add(
+                    part,
+                    "its code or settings have changed, and the present version would apply to all earlier records ("
+                            + PipelineRemedies.ON_CHANGE + " always allows that)");
         }
         part.outline().calls().forEach(call -> add(part, call + " would be called again for all records"));
         if (part.hasUnknownOutputs()) {

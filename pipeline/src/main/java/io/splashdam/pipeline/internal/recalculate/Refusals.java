@@ -80,7 +80,7 @@ public final class Refusals {
                 PipelineException.Reason.INCOMPLETE,
                 "the results are incomplete. " + String.join(".\n", losses) + ".\n"
                         + (obstacles.isEmpty() ? "" : describe(obstacles))
-                        + "Later runs fail too, until you recalculate or accept them. "
+                        + "Later runs fail too, until you recalculate or accept the results. "
                         + answers(List.of(), obstacles));
     }
 

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +61,7 @@ public final class ResultChecks {
     /** Returns what a bounded run would do, and what a recalculation would do. Changes nothing. */
     public PipelinePlan plan(PipelineInstance instance) {
         return reviewing(
-                instance, reviewer -> new StartChecks(instance).complete(reviewer.plan(keys.isOnChange(), allowed)));
+                instance, reviewer -> new StartChecks(instance).complete(reviewer.plan(causes(false), allowed)));
     }
 
     /** Discards the results that a replay would change, or throws a {@link PipelineException} with the obstacles. */
@@ -131,9 +132,8 @@ public final class ResultChecks {
             throws InterruptedException {
         try (Reviewer reviewer = new Reviewer(instance, fingerprints)) {
             adopt(reviewer);
-            boolean isOnChange = keys.isOnChange() || isSecondRun;
-            boolean recalculates = !isService && (isOnChange || reviewer.hasWorkForEachRun());
-            boolean hasWarned = recalculates && !recalculateOnChange(reviewer, isOnChange);
+            boolean recalculates = !isService && (keys.isOnChange() || isSecondRun || reviewer.hasWorkForEachRun());
+            boolean hasWarned = recalculates && !recalculateOnChange(reviewer, causes(isSecondRun));
             Review review = reviewer.review();
             if (review.isBlocked()) {
                 throw Refusals.blocked(review, isService);
@@ -146,6 +146,15 @@ public final class ResultChecks {
                     !hasServiceOptions);
             findings.onStart(review);
         }
+    }
+
+    /** Selects the causes for which a bounded run recalculates, besides the edits of mirrors. Changed code counts only on request. */
+    private Predicate<Cause> causes(boolean isSecondRun) {
+        if (!keys.isOnChange() && !isSecondRun) {
+            return cause -> false;
+        }
+        boolean followsCode = keys.isOnChange() || isAsked;
+        return cause -> cause == Cause.CHANGED ? followsCode : cause.isEdit() || cause == Cause.DROPPED;
     }
 
     private static List<String> warnings(Review review, boolean isService) {
@@ -169,9 +178,8 @@ public final class ResultChecks {
     }
 
     /** Returns false if a run continues without the recalculation that it needs. */
-    private boolean recalculateOnChange(Reviewer reviewer, boolean isOnChange) throws InterruptedException {
-        Recalculation result =
-                reviewer.recalculate(review -> reviewer.planOnChange(review, isOnChange, allowed), allowed);
+    private boolean recalculateOnChange(Reviewer reviewer, Predicate<Cause> isCause) throws InterruptedException {
+        Recalculation result = reviewer.recalculate(review -> reviewer.planOnChange(review, isCause, allowed), allowed);
         if (result.obstacles().isEmpty()) {
             findings.add(result);
             return true;
@@ -215,8 +223,9 @@ public final class ResultChecks {
             if (!keys.isOnChange() && !isAsked && !hasPassedBoundary) {
                 return false;
             }
-            Recalculation next = reviewer.planOnChange(review, true, allowed).describe(allowed);
-            obstaclesAtEnd = RecalculationPlan.ofRun(review, Reviewer.ON_CHANGE)
+            Recalculation next =
+                    reviewer.planOnChange(review, causes(true), allowed).describe(allowed);
+            obstaclesAtEnd = RecalculationPlan.ofRun(review, causes(true))
                     .describe(allowed)
                     .obstacles();
             return !next.steps().isEmpty() && next.obstacles().isEmpty();

@@ -32,9 +32,6 @@ final class Reviewer implements AutoCloseable {
     /** How long the sessions of killed instances are waited for, as in a reset. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    /** Selects the causes for which a bounded run recalculates with {@code recalculate.on.change}. */
-    static final Predicate<Cause> ON_CHANGE = cause -> cause.isEdit() || cause == Cause.DROPPED;
-
     private final PipelineInstance instance;
     private final Fingerprints fingerprints;
     private final LogClient logClient;
@@ -78,10 +75,10 @@ final class Reviewer implements AutoCloseable {
     }
 
     /** Returns what a bounded run would do, and what a recalculation would do. Changes nothing. */
-    PipelinePlan plan(boolean isOnChange, Set<String> allowed) {
+    PipelinePlan plan(Predicate<Cause> isCause, Set<String> allowed) {
         Review review = reviewWithConflicts();
         Recalculation onChange = review.editedFeeds().isEmpty()
-                ? planOnChange(review, isOnChange, allowed).describe(allowed)
+                ? planOnChange(review, isCause, allowed).describe(allowed)
                 : Recalculation.NONE;
         boolean isAutomatic = !onChange.steps().isEmpty();
         Recalculation possible = isAutomatic
@@ -102,18 +99,19 @@ final class Reviewer implements AutoCloseable {
 
     /** Returns true if a bounded run has to recalculate even without {@code recalculate.on.change}. Skips the checks of a start. */
     boolean hasWorkForEachRun() {
-        return !planOnChange(review(), false, Set.of()).parts().isEmpty();
+        return !RecalculationPlan.ofRun(review(), cause -> false).parts().isEmpty();
     }
 
-    /** Returns what a bounded run recalculates by itself. An obstacle to counting late records does not block an edit. */
-    RecalculationPlan planOnChange(Review review, boolean isOnChange, Set<String> allowed) {
-        if (!isOnChange) {
-            return RecalculationPlan.ofRun(review, cause -> false);
-        }
-        var plan = RecalculationPlan.ofRun(review, ON_CHANGE);
-        boolean hasLosses = review.has(cause -> cause == Cause.DROPPED);
+    /**
+     * Returns what a bounded run recalculates by itself. An obstacle to counting late records does not block an edit.
+     *
+     * @param isCause selects the causes besides the edits of mirrors
+     */
+    RecalculationPlan planOnChange(Review review, Predicate<Cause> isCause, Set<String> allowed) {
+        var plan = RecalculationPlan.ofRun(review, isCause);
+        boolean hasLosses = review.has(isCause.and(cause -> cause == Cause.DROPPED));
         return hasLosses && !plan.describe(allowed).obstacles().isEmpty()
-                ? RecalculationPlan.ofRun(review, Cause::isEdit)
+                ? RecalculationPlan.ofRun(review, isCause.and(Cause::isEdit))
                 : plan;
     }
 

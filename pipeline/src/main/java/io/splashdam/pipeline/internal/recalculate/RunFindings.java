@@ -59,14 +59,17 @@ final class RunFindings {
         update(review);
         newChanges = review.newChanges().stream()
                 .filter(each -> each.kind() == Difference.Kind.CHANGED)
-                .map(each -> new Difference(
-                        each.part(),
-                        each.kind(),
-                        each.reason() + ", and apply from this run on; to apply them to all input, use "
-                                + Remedy.RECALCULATE,
-                        each.affected()))
+                .map(RunFindings::fromNowOn)
                 .toList();
         updatedLookups = review.updatedLookups();
+    }
+
+    /** A plain recalculation neither reads a feed again nor resends results, so only an application gets that remedy. */
+    private static Difference fromNowOn(Difference change) {
+        String remedy =
+                change.part().startsWith("app.") ? ". To apply them to all input, use " + Remedy.RECALCULATE : "";
+        String text = change.reason() + ", and apply from this run on" + remedy;
+        return new Difference(change.part(), change.kind(), text, change.affected());
     }
 
     void update(Review review) {

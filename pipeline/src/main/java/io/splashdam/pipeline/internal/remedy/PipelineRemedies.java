@@ -14,6 +14,10 @@ public final class PipelineRemedies {
     /** Names the command that keeps such results. */
     public static final Remedy ACCEPT = command("accept", "", "`pipeline.accept()`");
 
+    /** Names the setting with which each bounded run follows changes of the code. */
+    public static final Remedy ON_CHANGE =
+            new Remedy("recalculate.on.change=true", "recalculateOnChange()", "recalculateOnChange()");
+
     /** Names the command that lets a paused part of a service try again. */
     public static final Remedy RESUME =
             new Remedy("`splashdam resume`", "this program's `resume`", "`pipeline.resume(part)`");
