@@ -9,12 +9,16 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.pipeline.internal.metadata.PipelineRecords;
+import io.splashdam.pipeline.internal.runtime.RunBoundaries;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.DroppedRecords.Cause;
+import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
@@ -36,8 +40,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.Awaitility;
@@ -69,6 +75,8 @@ class ReplayedJoinsIT {
     private LogClient logClient;
     private String rowOrigin = "source";
     private String orderOrigin = "source";
+    private volatile boolean isFailing = true;
+    private volatile boolean hasReachedNewPrice;
 
     record Order(String shop, Instant at) {}
 
@@ -381,6 +389,113 @@ class ReplayedJoinsIT {
                 .map((shop, idAndPrice) -> idAndPrice));
     }
 
+    /** The first application has read the orders when the second one fails, which has not committed their shop. */
+    @ParameterizedTest
+    @CsvSource({"source, false", "source, true", "producer, false", "producer, true"})
+    void restartKeepsRowsBeforeTheOrdersThatAreOnTheirWay(String rows, boolean recalculates) throws Exception {
+        rowOrigin = rows;
+        orderOrigin = "producer";
+        PipelineBuilder definition = failingAtNewPrice(rows.equals("source") ? ORDERS : UNTIMED);
+        shops("a a1", "b b1");
+        awaitNextMillisecond();
+        orders("0 a 3");
+        run(definition);
+        shops("a new");
+        awaitNextMillisecond();
+        orders("1 b 2", "2 a 4");
+        assertThatThrownBy(() -> run(definition)).hasStackTraceContaining("the new price");
+        assertThat(results()).doesNotContainKey("2");
+
+        isFailing = false;
+        shops("a later");
+        awaitNextMillisecond();
+        orders("3 a 5");
+        if (recalculates) {
+            recalculate(definition);
+        }
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).isEqualTo(Map.of("0", "a1", "1", "b1", "2", "new", "3", "later"));
+    }
+
+    /** No start has seen the row, and no order is left for the next one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"source", "producer"})
+    void restartKeepsTheRowsOfAServiceBeforeTheOrdersThatAreOnTheirWay(String rows) throws Exception {
+        rowOrigin = rows;
+        orderOrigin = "producer";
+        PipelineBuilder definition = failingAtNewPrice(UNTIMED);
+        shops("a a1");
+        try (var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.serve();
+            awaitCaughtUp(pipeline);
+            shops("a new");
+            Awaitility.await().until(() -> hasReachedNewPrice);
+            awaitNextMillisecond();
+            orders("1 a 1");
+            Awaitility.await().until(() -> pipeline.app("match").state() != KafkaStreams.State.RUNNING);
+        }
+        assertThat(results()).isEmpty();
+
+        isFailing = false;
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).isEqualTo(Map.of("1", "new"));
+    }
+
+    /** Another process may already work with the first boundary. A later one would put the rows behind its orders. */
+    @Test
+    void secondStartWithTheSameRowsRecordsNoBoundary() throws Exception {
+        orderOrigin = "producer";
+        PipelineBuilder definition = failingAtNewPrice(ORDERS);
+        shops("a a1");
+        orders("1 a 3");
+        run(definition);
+        shops("a new");
+        assertThatThrownBy(() -> run(definition)).hasStackTraceContaining("the new price");
+        Set<String> ofFirstStart = boundariesOfShops();
+
+        isFailing = false;
+        run(definition);
+
+        assertThat(boundariesOfShops()).isNotEmpty().isEqualTo(ofFirstStart);
+    }
+
+    private Set<String> boundariesOfShops() {
+        var records = new PipelineRecords(logClient, "books");
+        return RunBoundaries.entriesOf("shops", logClient.topicId("shops"), records).keySet().stream()
+                .filter(name -> name.contains("AT_LEAST"))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns two applications. The second one fails at the price "new", when the first one has passed on a further order. */
+    private PipelineBuilder failingAtNewPrice(Consumed<String, Order> how) {
+        return definition()
+                .application(
+                        "clean",
+                        builder -> builder.withTypes(Order.class).stream("orders", how)
+                                .selectKey((id, order) -> id.trim())
+                                .to("cleaned"))
+                .application(
+                        "match",
+                        builder -> toResults(join(
+                                byShop(builder, "cleaned", UNTIMED),
+                                builder.stream("shops", SHOPS)
+                                        .peek((id, shop) -> failIfNew(shop))
+                                        .toTable())));
+    }
+
+    private void failIfNew(Shop shop) {
+        if (isFailing && shop.price().equals("new")) {
+            hasReachedNewPrice = true;
+            Awaitility.await().until(() -> {
+                var orders = new EndOffsetCheck("books-clean", List.of("orders"), logClient);
+                return !orders.isEmpty() && orders.isCommitted();
+            });
+            throw new IllegalStateException("The test fails at the new price");
+        }
+    }
+
     private void runFourNights(PipelineBuilder definition) throws Exception {
         runFourNights(definition, 0);
     }
@@ -522,6 +637,10 @@ class ReplayedJoinsIT {
     /** Also waits for the next millisecond, so that the timestamps of later records are greater. */
     private static void awaitCaughtUp(Pipeline pipeline) throws InterruptedException {
         assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        awaitNextMillisecond();
+    }
+
+    private static void awaitNextMillisecond() {
         long nowMs = System.currentTimeMillis();
         Awaitility.await().until(() -> System.currentTimeMillis() > nowMs);
     }

@@ -12,6 +12,7 @@ import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.order.ReplayTimes.Rule;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ import org.slf4j.LoggerFactory;
  *   orders    Mar 3   Mar 4  │           Mar 2   Mar 5
  *                            └ the order of March 2 follows the new shop c, and the order of March 3 precedes a=2
  * </pre>
+ *
+ * <p>A boundary moves only new rows. The others are <i>placed</i>, even if they have not been processed: events that follow them may wait
+ * in a repartition topic or between two applications, and have their positions already (ADR 248).
  *
  * <p>Must be created while the applications are paused, and before the sources of rows are released. Thread-safe, because these sources
  * call it too.
@@ -88,6 +92,14 @@ final class ReplayOrder {
         return some.stream().map(Input::topic).toList();
     }
 
+    /** Called before the sources copy the rows of this start, so that these can be told from the earlier ones. */
+    synchronized void beforeRows() {
+        if (!events.isEmpty()) {
+            read();
+            boundaries.write();
+        }
+    }
+
     /**
      * Called when the sources have copied the rows of this start, and before any application continues.
      *
@@ -97,16 +109,17 @@ final class ReplayOrder {
         if (!events.isEmpty()) {
             ProcessedInput processed = read();
             long earlierMs = newestRowMs(copiedBeforeMs, processed);
-            boolean hasNewRows = hasNewRecords(rows, processed);
+            boolean hasUnreadRows = hasNewRecords(rows, processed);
             boolean rowsComeAlone = runsNow && !hasNewRecords(events, processed);
             if (!rowsComeAlone && continuesStoppedRun(processed)) {
                 addLiveEvents(earlierMs);
-            } else if (hasNewRows || earlierMs > lastMs()) {
+            } else if (hasUnplacedRows(rows, processed) || earlierMs > lastMs()) {
                 addBoundary(earlierMs, rowsComeAlone, processed);
             }
+            rows.forEach(input -> boundaries.setPlaced(input, ends(input)));
             // Events that share a boundary lose their order in time, so a run applies the boundaries only if it needs
             // them.
-            isApplied = (hasNewRows && !rowsComeAlone)
+            isApplied = (hasUnreadRows && !rowsComeAlone)
                     || topics(inputs).stream().anyMatch(kinds::isChained)
                     || inputs.stream().anyMatch(input -> isReadAgain(input, processed));
             warnOfLostOrder(processed);
@@ -121,16 +134,21 @@ final class ReplayOrder {
     private boolean continuesStoppedRun(ProcessedInput processed) {
         List<Input> copied =
                 rows.stream().filter(input -> kinds.isCopied(input.topic())).toList();
-        boolean haveSourcesChangedRows = copiedBeforeMs > lastMs() || hasNewRecords(copied, processed);
-        return hasRowsOfProducers() && !haveSourcesChangedRows && offsetSum(processed) != boundaries.end();
+        boolean haveSourcesChangedRows = copiedBeforeMs > lastMs() || hasUnplacedRows(copied, processed);
+        return hasRowsOfProducers() && !haveSourcesChangedRows && wasStopped(processed);
+    }
+
+    /** Requires {@link #hasRowsOfProducers}, because the end of a run is not recorded otherwise. */
+    private boolean wasStopped(ProcessedInput processed) {
+        return offsetSum(inputs, processed) != boundaries.end();
     }
 
     private boolean hasRowsOfProducers() {
         return topics(rows).stream().anyMatch(kinds::hasRowsOfProducers);
     }
 
-    private long offsetSum(ProcessedInput processed) {
-        List<String> origins = inputs.stream()
+    private long offsetSum(List<Input> some, ProcessedInput processed) {
+        List<String> origins = some.stream()
                 .flatMap(input -> input.origins().stream())
                 .distinct()
                 .toList();
@@ -143,7 +161,7 @@ final class ReplayOrder {
     synchronized void onEnded() {
         if (hasRowsOfProducers()) {
             ProcessedInput processed = read();
-            boundaries.setEnd(offsetSum(processed));
+            boundaries.setEnd(offsetSum(inputs, processed));
             boundaries.write();
         }
     }
@@ -185,11 +203,40 @@ final class ReplayOrder {
     }
 
     private ProcessedInput read() {
-        boundaries.read(inputs);
+        // Another process records its boundary before it processes events, so the boundaries are read last.
         var processed = new ProcessedInput(parts, kinds, logClient);
+        boundaries.read(inputs);
         boundaries.readers().forEach(id -> processed.addIfAhead(id, topics(inputs)));
         boundaries.setReaders(processed.applicationIds());
+        placeCopiedRows(processed);
         return processed;
+    }
+
+    /** If events have been processed since the last call, no start has copied rows since, and the rows in the log are those of a service. */
+    private void placeCopiedRows(ProcessedInput processed) {
+        long eventSum = offsetSum(events, processed);
+        if (eventSum != boundaries.eventSum()) {
+            rows.stream()
+                    .filter(input -> kinds.isCopied(input.topic()))
+                    .forEach(input -> boundaries.setPlaced(input, ends(input)));
+            boundaries.setEventSum(eventSum);
+        }
+    }
+
+    /** Returns the start of the rows that a boundary may move. After a stop, the rows of producers are placed up to the newest event. */
+    private List<Long> unplacedStarts(Input input, ProcessedInput processed) {
+        List<Long> starts = new ArrayList<>(newStarts(input, processed));
+        boolean isByTime = kinds.hasRowsOfProducers(input.topic()) && wasStopped(processed);
+        for (TopicPartition partition : partitions(input)) {
+            int number = partition.partition();
+            long byTime = isByTime ? logClient.offsetForTime(partition, processed.newestEventMs() + 1) : 0;
+            starts.set(number, Math.max(starts.get(number), Math.max(boundaries.placed(input, number), byTime)));
+        }
+        return starts;
+    }
+
+    private boolean hasUnplacedRows(List<Input> some, ProcessedInput processed) {
+        return some.stream().anyMatch(input -> hasRecordsFrom(input, unplacedStarts(input, processed)));
     }
 
     private void publish() {
@@ -210,7 +257,7 @@ final class ReplayOrder {
         long rowsMs = Math.max(processed.newestEventMs(), Math.max(earlierMs, lastMs())) + 1;
         List<Input> moved = rows.stream()
                 .filter(input -> rowsComeAlone && kinds.hasRowsOfProducers(input.topic()))
-                .filter(input -> kinds.onlyFillsTables(input.topic()) && hasNewRecords(List.of(input), processed))
+                .filter(input -> kinds.onlyFillsTables(input.topic()) && hasUnplacedRows(List.of(input), processed))
                 .toList();
         if (rowsMs == 0 && moved.isEmpty()) {
             return;
@@ -220,7 +267,7 @@ final class ReplayOrder {
         for (Input input : rows) {
             long timeMs = rowsMs + (kinds.canMoveInTime(input.topic()) ? kinds.delayMs(input.topic()) : 0);
             eventsMs = Math.max(eventsMs, timeMs + 1);
-            List<Long> starts = newStarts(input, processed);
+            List<Long> starts = unplacedStarts(input, processed);
             boolean hasFirstRows =
                     kinds.isCopied(input.topic()) && starts.stream().allMatch(start -> start == 0);
             if (moved.contains(input)) {
@@ -321,11 +368,14 @@ final class ReplayOrder {
     }
 
     private boolean hasNewRecords(List<Input> some, ProcessedInput processed) {
-        return some.stream().flatMap(input -> inputs(input.origins()).stream()).anyMatch(origin -> {
-            List<Long> starts = newStarts(origin, processed);
-            List<Long> ends = ends(origin);
-            return IntStream.range(0, ends.size()).anyMatch(number -> ends.get(number) > starts.get(number));
-        });
+        return some.stream()
+                .flatMap(input -> inputs(input.origins()).stream())
+                .anyMatch(origin -> hasRecordsFrom(origin, newStarts(origin, processed)));
+    }
+
+    private boolean hasRecordsFrom(Input input, List<Long> starts) {
+        List<Long> ends = ends(input);
+        return IntStream.range(0, ends.size()).anyMatch(number -> ends.get(number) > starts.get(number));
     }
 
     /** Returns true if a reader of a topic has yet to reach the processed records, or the last boundary. */

@@ -22,12 +22,14 @@ public final class RunBoundaries {
     /** Named {@code TOPIC/ID/RULE/TIME}. */
     private static final RecordType<Boundary> BOUNDARY = RecordType.of("run-boundary", Boundary.class);
 
-    /** Named {@code TOPIC/ID/live}. */
+    /** Named {@code TOPIC/ID/live}. For a topic of rows, it says where the placed ones end. */
     private static final RecordType<Live> LIVE = RecordType.of("run-live", Live.class);
 
     private static final RecordType<Readers> READERS = RecordType.of("run-readers", Readers.class);
 
-    private static final RecordType<End> END = RecordType.of("run-end", End.class);
+    private static final RecordType<Progress> END = RecordType.of("run-end", Progress.class);
+
+    private static final RecordType<Progress> EVENTS = RecordType.of("run-events", Progress.class);
 
     private final LogClient logClient;
     private final PipelineRecords records;
@@ -65,8 +67,8 @@ public final class RunBoundaries {
     /** @param applicationIds the applications whose progress counts */
     private record Readers(List<String> applicationIds) {}
 
-    /** @param offsetSum the sum of the offsets that had been processed when the last run reached the end of its input */
-    private record End(long offsetSum) {}
+    /** @param offsetSum the sum of the offsets that had been processed */
+    private record Progress(long offsetSum) {}
 
     RunBoundaries(LogClient logClient, String pipelineId) {
         this.logClient = logClient;
@@ -143,6 +145,26 @@ public final class RunBoundaries {
         }
     }
 
+    /** Returns the offset behind the rows of a partition that no boundary may move any more, or 0. */
+    long placed(Input rows, int partition) {
+        List<Long> ends = live(rows);
+        return ends != null && partition < ends.size() ? ends.get(partition) : 0;
+    }
+
+    void setPlaced(Input rows, List<Long> ends) {
+        setLive(rows, ends);
+    }
+
+    /** Returns the value of {@link #setEventSum}, or 0. */
+    long eventSum() {
+        return stored.get(EVENTS, RecordType.SINGLE).map(Progress::offsetSum).orElse(0L);
+    }
+
+    /** Records the sum of the processed offsets of the events, so that a later call sees whether they have advanced. */
+    void setEventSum(long offsetSum) {
+        stored.put(EVENTS, RecordType.SINGLE, new Progress(offsetSum));
+    }
+
     /** Returns the ids of the applications that {@link #setReaders} has recorded. */
     List<String> readers() {
         return stored.get(READERS, RecordType.SINGLE)
@@ -156,11 +178,12 @@ public final class RunBoundaries {
 
     /** Returns the value of {@link #setEnd}, or 0. */
     long end() {
-        return stored.get(END, RecordType.SINGLE).map(End::offsetSum).orElse(0L);
+        return stored.get(END, RecordType.SINGLE).map(Progress::offsetSum).orElse(0L);
     }
 
+    /** Records the sum of the offsets that had been processed when a run reached the end of its input. */
     void setEnd(long offsetSum) {
-        stored.put(END, RecordType.SINGLE, new End(offsetSum));
+        stored.put(END, RecordType.SINGLE, new Progress(offsetSum));
     }
 
     /** Writes what has changed. */

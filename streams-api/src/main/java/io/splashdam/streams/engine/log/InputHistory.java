@@ -22,8 +22,9 @@ public final class InputHistory {
 
     private InputHistory(LogClient logClient, String applicationId) {
         this.logClient = logClient;
-        this.committed = logClient.latestCommittedOffsets(applicationId);
+        // In this order, the offsets include the records of these times, even if the application is running.
         this.reachedMs = ResetMarker.committedMs(logClient, applicationId);
+        this.committed = logClient.latestCommittedOffsets(applicationId);
         Map<String, String> entries = ResetMarker.read(logClient, applicationId);
         entries.forEach((key, value) -> {
             if (key.startsWith(ResetMarker.PROCESSED)) {
