@@ -99,7 +99,7 @@
     <!-- Maven Central requires a Javadoc jar. A published module without public API sets "package", and gets one with its README. -->
     <readme.as.javadoc.phase>none</readme.as.javadoc.phase>
 
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2027-01-02T00:00:00Z</project.build.outputTimestamp>
 
@@ -116,10 +116,10 @@
     <kafka.clients.oldest.version>2.1.1</kafka.clients.oldest.version>
     <!-- Plugins use classes that kafka-clients 4.4 has moved (ADR 96). The next four have the versions of connect-runtime, or later patches. -->
     <kafka.connect.version>4.3.2</kafka.connect.version>
-    <jersey.version>3.1.10</jersey.version>
+    <jersey.version>3.1.12</jersey.version>
     <jetty.version>12.0.42</jetty.version>
     <servlet.version>6.0.0</servlet.version>
-    <connect.maven.version>3.9.15</connect.maven.version>
+    <connect.maven.version>3.9.16</connect.maven.version>
     <mima.version>2.4.48</mima.version>
     <disruptor.version>4.0.0</disruptor.version>
     <rocksdb.version>11.14.0</rocksdb.version>
@@ -140,10 +140,10 @@
     <json.schema.validator.version>2.0.8</json.schema.validator.version>
     <parquet.version>1.18.2</parquet.version>
     <hadoop.version>3.5.0</hadoop.version>
-    <aws.version>2.59.7</aws.version>
-    <!-- The tests need the jar with all dependencies. -->
-    <s3proxy.version>4.1.0</s3proxy.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
+    <aws.version>2.61.10</aws.version>
+    <!-- The tests need the jar with all dependencies, which later versions lack. -->
+    <s3proxy.version>4.1.1</s3proxy.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
     <zstd.version>1.6.0-3</zstd.version>
     <lz4.version>1.17.1</lz4.version>
     <snappy.version>1.1.10.13</snappy.version>
@@ -155,7 +155,7 @@
     <sqlite.version>3.55.0.0</sqlite.version>
 
     <!-- `perf compare` downloads it for the comparison of whole pipelines. No module depends on it. -->
-    <flink.version>2.3.0</flink.version>
+    <flink.version>2.4.0</flink.version>
     <!-- Its jar contains the only client of Confluent's for Java that Maven Central has. -->
     <flink.avro.registry.version>2.3.0</flink.avro.registry.version>
     <!-- splashdam-junit must work with JUnit 5. tests/frameworks/spring-junit runs it with 6. -->
@@ -178,8 +178,7 @@
     <pcollections.version>4.0.2</pcollections.version>
     <jmh.version>1.37</jmh.version>
 
-    <!-- Later versions need JDK 21. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <spotless.version>3.12.0</spotless.version>
     <palantir.version>2.103.0</palantir.version>
@@ -196,17 +195,16 @@
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
     <gpg.plugin.version>3.2.8</gpg.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
-    <dependency.check.version>13.0.0</dependency.check.version>
+    <dependency.check.version>13.1.0</dependency.check.version>
     <central.plugin.version>0.12.0</central.plugin.version>
-    <!-- Later versions of these plugins do not run with Maven 3.8, which Debian 12 has. -->
-    <surefire.version>3.6.1</surefire.version>
-    <enforcer.version>3.7.0</enforcer.version>
-    <license.plugin.version>2.7.1</license.plugin.version>
-    <flatten.version>1.8.0</flatten.version>
-    <source.plugin.version>3.4.0</source.plugin.version>
+    <surefire.version>3.7.0</surefire.version>
+    <enforcer.version>3.8.0</enforcer.version>
+    <license.plugin.version>2.11.1</license.plugin.version>
+    <flatten.version>1.10.2</flatten.version>
+    <source.plugin.version>3.5.0</source.plugin.version>
 
-    <!-- Flags for every JVM that runs our tests: natives without warnings on 24 and later, small memory. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} -Dsoak.percent=${soak.percent} ${module.test.args}</test.jvm.args>
+    <!-- Flags for every JVM that runs our tests: no warnings about libraries that use native code or Unsafe, small memory. -->
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} -Dsoak.percent=${soak.percent} ${module.test.args}</test.jvm.args>
     <module.test.args/>
     <!-- Only rules about supertypes need more than the names of other classes. Reading them takes seconds. -->
     <archunit.reads.libraries>false</archunit.reads.libraries>
@@ -453,7 +451,8 @@
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireJavaVersion><version>[17,)</version><message>Splashdam needs JDK 17 or newer; set JAVA_HOME.</message></requireJavaVersion>
+                <requireJavaVersion><version>[25,)</version><message>Splashdam needs JDK 25 or newer; set JAVA_HOME.</message></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version><message>Splashdam needs Maven 3.10 or newer; use ./mvnw, which downloads it.</message></requireMavenVersion>
                 <bannedDependencies>
                   <excludes><exclude>org.lz4:*</exclude><exclude>net.jpountz.lz4:*</exclude></excludes>
                   <message>at.yawk.lz4 is the maintained fork; both hold the same classes.</message>

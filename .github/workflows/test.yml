@@ -24,31 +24,13 @@ env:
   MAVEN_ARGS: --batch-mode --no-transfer-progress
 
 jobs:
-  test:
-    if: github.event_name != 'schedule'
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
-    strategy:
-      fail-fast: false
-      matrix:
-        # The job integration runs the same tests on JDK 17.
-        java: [21, 25]
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
-      - run: ./mvnw test -Dfast
-
   integration:
     name: ${{ github.event_name == 'schedule' && 'soaks' || 'verify' }}
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 90 }}
     # .ci/install needs Debian's packages. Some soaks mount small disks and cut networks.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --privileged
     env:
       LANG: C.UTF-8
@@ -57,7 +39,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: git config --global --add safe.directory '*'
       - if: github.event_name != 'schedule'

@@ -1,7 +1,7 @@
 #!/bin/sh
 # download.sh DIR [ROWS]: downloads real flights to DIR/flights.csv and DIR/airports.csv, in the format of the sample's files. ROWS limits
 # the number of flights (default and maximum: 3,000,000). The data was published by the US Bureau of Transportation Statistics for January to
-# June 2001, and comes from the npm package vega-datasets. Requires Node 18 or newer with npm; downloads 14 MB and writes 130 MB.
+# June 2001, and comes from the npm package vega-datasets. Requires Node.js 26 or newer with npm; downloads 14 MB and writes 130 MB.
 set -eu
 [ $# -ge 1 ] && [ $# -le 2 ] || { echo "download.sh: expected a directory; example: download.sh real 1000000" >&2; exit 2; }
 command -v npm >/dev/null || { echo "download.sh: npm was not found on the PATH; install Node, or use generate.sh" >&2; exit 1; }

@@ -7,7 +7,7 @@
 
   <properties>
     <splashdam.version>0.3.0-SNAPSHOT</splashdam.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 

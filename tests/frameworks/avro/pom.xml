@@ -8,8 +8,8 @@
   <version>0.3.0-SNAPSHOT</version>
   <name>Splashdam :: tests :: frameworks :: avro</name>
   <properties>
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
+    <maven.compiler.source>25</maven.compiler.source>
+    <maven.compiler.target>25</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.install.skip>true</maven.install.skip>
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -32,7 +32,7 @@
             <configuration><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration>
           </execution>
           <execution>
-            <!-- Current versions require JDK 21. -->
+            <!-- The version of our converter (ADR 119). -->
             <id>registry</id>
             <phase>package</phase>
             <goals><goal>unpack</goal></goals>

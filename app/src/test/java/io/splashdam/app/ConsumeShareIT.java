@@ -63,7 +63,7 @@ class ConsumeShareIT {
             Map<String, Object> settings = Map.of("bootstrap.servers", broker.bootstrap(), "linger.ms", 0);
             try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
                 while (!hasEnded.get()) {
-                    var unused = producer.send(new ProducerRecord<>("busy", "new"));
+                    var _ = producer.send(new ProducerRecord<>("busy", "new"));
                     producer.flush();
                 }
             }

@@ -388,7 +388,7 @@ class DeadLettersIT {
                                                     .unwrap(LogClient.class)
                                                     .topicId("shop-charge-store-changelog"))
                                     .getBytes(UTF_8));
-            var unused = producer.send(letter);
+            var _ = producer.send(letter);
         }
         awaitLetters(1);
         letters("--replay", "dead", "--execute");

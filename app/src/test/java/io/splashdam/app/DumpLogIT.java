@@ -146,6 +146,6 @@ class DumpLogIT {
 
     private static JsonNode last(CommandRun run) throws IOException {
         List<String> lines = run.out().lines().toList();
-        return new ObjectMapper().readTree(lines.get(lines.size() - 1));
+        return new ObjectMapper().readTree(lines.getLast());
     }
 }

@@ -19,12 +19,12 @@ public final class SteadyOrders implements AutoCloseable {
                 Map.of("bootstrap.servers", bootstrap, "client.id", "storefront"),
                 new StringSerializer(),
                 new StringSerializer());
-        var unused = timer.scheduleAtFixedRate(this::send, 0, 100, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleAtFixedRate(this::send, 0, 100, TimeUnit.MILLISECONDS);
     }
 
     private void send() {
         for (int i = 0; i < 20; i++) {
-            var unused = producer.send(new ProducerRecord<>("orders", "customer-" + sent++ % 70, "<b>Riga</b>"));
+            var _ = producer.send(new ProducerRecord<>("orders", "customer-" + sent++ % 70, "<b>Riga</b>"));
         }
     }
 

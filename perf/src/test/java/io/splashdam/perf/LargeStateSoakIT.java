@@ -52,7 +52,7 @@ class LargeStateSoakIT {
 
         assertThat(exitCode).isZero();
         List<String> lines = out.toString(StandardCharsets.UTF_8).lines().toList();
-        JsonNode figures = new ObjectMapper().readTree(lines.get(lines.size() - 1));
+        JsonNode figures = new ObjectMapper().readTree(lines.getLast());
         System.err.println("largestate: " + figures);
         assertThat(figures.get("state_mb").asDouble()).isGreaterThan(STATE_MEMORY_MB);
         assertThat(figures.get("rss_mb").asDouble())

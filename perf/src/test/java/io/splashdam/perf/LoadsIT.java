@@ -163,6 +163,6 @@ class LoadsIT {
         assertThat(PerfRun.run(terminal, words)).isZero();
 
         List<String> lines = out.toString(StandardCharsets.UTF_8).lines().toList();
-        return new ObjectMapper().readTree(lines.get(lines.size() - 1));
+        return new ObjectMapper().readTree(lines.getLast());
     }
 }

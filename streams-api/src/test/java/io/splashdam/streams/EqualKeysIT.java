@@ -209,7 +209,7 @@ class EqualKeysIT {
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", rig.bootstrap()), TEXT.serializer(), TEXT.serializer())) {
             for (int i = 0; i < 3; i++) {
-                var unused = producer.send(new ProducerRecord<>(
+                var _ = producer.send(new ProducerRecord<>(
                         "typed", i, likePython(1), "v", List.of(new RecordHeader("type", new byte[1]))));
             }
         }

@@ -153,7 +153,7 @@ class ForwardJoinIT {
 
     private static List<String> finalRows(List<String> lines) {
         return byKey(lines).values().stream()
-                .map(updates -> updates.get(updates.size() - 1))
+                .map(updates -> updates.getLast())
                 .filter(line -> !line.endsWith("=null"))
                 .toList();
     }

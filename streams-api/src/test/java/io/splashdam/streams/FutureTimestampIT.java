@@ -229,7 +229,7 @@ class FutureTimestampIT {
         writeOutlier("orders", 50);
         try (var orders = TopicWriter.of(rig.splashdam, "orders", Serdes.String(), Serdes.String())) {
             for (int i = 0; i < records; i++) {
-                var unused = orders.write("k", "order", i);
+                var _ = orders.write("k", "order", i);
             }
         }
         var days = TimeWindows.ofSizeAndGrace(Duration.ofDays(1), Duration.ofMinutes(graceMinutes));

@@ -112,7 +112,7 @@ class LargeSuppressionIT {
                 try (var writer = TopicWriter.of(log, "in", Serdes.String(), Serdes.Long())) {
                     for (long i = 0; i < records; i++) {
                         long number = i * PRIME % records;
-                        var unused = writer.write("k" + number % KEYS, number / KEYS);
+                        var _ = writer.write("k" + number % KEYS, number / KEYS);
                     }
                 }
                 try (var app = start(topology, log, directory.resolve("first"))) {

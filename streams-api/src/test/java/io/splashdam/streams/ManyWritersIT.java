@@ -46,7 +46,7 @@ class ManyWritersIT {
             }
             open.initTransactions();
             open.beginTransaction();
-            var unused = open.send(new ProducerRecord<>("wide", writers - 1, (long) records, "key", "" + records));
+            var _ = open.send(new ProducerRecord<>("wide", writers - 1, (long) records, "key", "" + records));
             open.flush();
             Object[] settings = {
                 "exchange", "packed", "processing.guarantee", guarantee, "isolation.level", "read_committed"

@@ -89,7 +89,7 @@ class OpenCallsIT {
     /** Stops the application without a commit. */
     private void crash(KafkaStreams app) throws InterruptedException {
         app.unwrap(Lifecycle.class).started().threads().forEach(thread -> {
-            var unused = thread.endInput(engine -> {
+            var _ = thread.endInput(engine -> {
                 throw new IllegalStateException("crash");
             });
         });
@@ -324,7 +324,7 @@ class OpenCallsIT {
                                 Async.unordered().withTimeout(FOR_EVER))
                         .to("out"));
         try {
-            var unused = producer.scheduleWithFixedDelay(
+            var _ = producer.scheduleWithFixedDelay(
                     () -> rig.lines.writeByKey("in", "k", "v"), 0, 5, TimeUnit.MILLISECONDS);
             catchUp(app);
             assertThat(rig.lines.values("out")).isNotEmpty();

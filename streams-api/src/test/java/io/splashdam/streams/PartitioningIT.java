@@ -272,7 +272,7 @@ class PartitioningIT {
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", rig.bootstrap()), TEXT.serializer(), TEXT.serializer())) {
             for (int i = 0; i < 4; i++) {
-                var unused = producer.send(new ProducerRecord<>(
+                var _ = producer.send(new ProducerRecord<>(
                         "a", i % 2, i < 3 ? "k" : null, "v", List.of(new RecordHeader("trace", new byte[1]))));
             }
         }
@@ -491,7 +491,7 @@ class PartitioningIT {
         start(setup, topology, "max.task.idle.ms", maxIdleMs);
         assertThat(read.await(Rig.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
         // The first partition gets the chance to run ahead.
-        var unused = apps.get(0).awaitCaughtUp(Duration.ofMillis(maxIdleMs == 0 ? 100 : 1_500));
+        var _ = apps.get(0).awaitCaughtUp(Duration.ofMillis(maxIdleMs == 0 ? 100 : 1_500));
         load.accept(1);
         Rig.eventually(() -> assertResults("1", "2"));
     }

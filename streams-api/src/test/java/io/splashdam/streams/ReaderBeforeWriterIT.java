@@ -286,7 +286,7 @@ class ReaderBeforeWriterIT {
 
     private static void startAhead(KafkaStreams reader) throws InterruptedException {
         reader.start();
-        var unused = reader.awaitCaughtUp(HEAD_START);
+        var _ = reader.awaitCaughtUp(HEAD_START);
     }
 
     private KafkaStreams readerInPipelineWith(KafkaStreams... writers) {

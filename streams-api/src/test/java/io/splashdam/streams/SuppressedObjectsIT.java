@@ -53,7 +53,7 @@ class SuppressedObjectsIT {
             for (long run = 0; run < 3; run++) {
                 try (var writer = TopicWriter.of(log, "in", TEXT, Serdes.Long())) {
                     for (int i = 0; i < 10; i++) {
-                        var unused = writer.write("key", run * 10 + i);
+                        var _ = writer.write("key", run * 10 + i);
                     }
                 }
                 // The last run has only the changelog.

@@ -134,7 +134,7 @@ class SuppressedTotalsIT {
         run(table, isCached, input.subList(input.size() / 2, input.size()));
         run(table, isCached, List.of(END));
         List<String> totals = rig.lines.values("out");
-        return Long.parseLong(totals.get(totals.size() - 1));
+        return Long.parseLong(totals.getLast());
     }
 
     private void run(Function<StreamsBuilder, KTable<?, Long>> table, boolean isCached, List<Input> input)

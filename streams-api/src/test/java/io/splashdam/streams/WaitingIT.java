@@ -233,7 +233,7 @@ class WaitingIT {
         opened.add(producer);
         producer.initTransactions();
         producer.beginTransaction();
-        var unused = producer.send(new ProducerRecord<>("orders", 1, timestampMs, "key", value));
+        var _ = producer.send(new ProducerRecord<>("orders", 1, timestampMs, "key", value));
         producer.flush();
         return producer;
     }

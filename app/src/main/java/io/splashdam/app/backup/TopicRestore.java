@@ -216,7 +216,7 @@ final class TopicRestore implements AutoCloseable {
         forEach(partition, (record, index) -> {
             throwFailure();
             if (index >= present) {
-                var unused = producer.send(StoredLog.copy(record, name, partition), (written, e) -> {
+                var _ = producer.send(StoredLog.copy(record, name, partition), (written, e) -> {
                     if (e != null || (written.hasOffset() && written.offset() != index)) {
                         failure.compareAndSet(
                                 null, e != null ? new KafkaException(e) : conflict("is written by another producer"));

@@ -53,7 +53,7 @@ final class TextFiles {
 
     /** Splashdam adds a last line with a checksum. */
     private List<String> withoutChecksum(List<String> lines) {
-        if (lines.isEmpty() || !lines.get(lines.size() - 1).startsWith(CheckedText.KEY)) {
+        if (lines.isEmpty() || !lines.getLast().startsWith(CheckedText.KEY)) {
             return lines;
         }
         if (CheckedText.decode(StandardCharsets.UTF_8.encode(String.join("\n", lines) + '\n')) == null) {

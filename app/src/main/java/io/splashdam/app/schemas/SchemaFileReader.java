@@ -52,7 +52,7 @@ final class SchemaFileReader {
         reader.add("", file);
         var schema = new SchemaFiles(type, reader.files);
         try {
-            var unused = schema.parse();
+            var _ = schema.parse();
         } catch (InvalidSchemaException e) {
             throw CommandFailure.usage(file + ": " + e.getMessage(), "");
         }

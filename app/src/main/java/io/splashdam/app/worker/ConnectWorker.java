@@ -103,7 +103,7 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
      * @throws CommandFailure if the worker fails first
      */
     public void serve(PrintStream out, CompletableFuture<?> stopped) {
-        var unused = open().thenCompose(url -> start(PluginWorker.Snapshot.NONE).thenRun(() -> {
+        var _ = open().thenCompose(url -> start(PluginWorker.Snapshot.NONE).thenRun(() -> {
             out.println("running connect=" + url + " ms="
                     + ManagementFactory.getRuntimeMXBean().getUptime());
             out.flush();

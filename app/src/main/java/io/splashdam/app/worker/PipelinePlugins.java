@@ -43,7 +43,7 @@ public final class PipelinePlugins implements PluginRunner {
         } catch (CommandFailure e) {
             throw convert(e);
         }
-        var unused = worker().failure().thenAccept(failure -> onFailure.accept(convert(failure)));
+        var _ = worker().failure().thenAccept(failure -> onFailure.accept(convert(failure)));
         return worker().open();
     }
 

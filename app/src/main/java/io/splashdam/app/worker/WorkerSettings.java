@@ -88,7 +88,7 @@ public record WorkerSettings(Map<String, String> given) {
 
     /** Throws a {@link CommandFailure} if the worker's jars or a directory of plugins are missing. */
     public WorkerSettings requireFiles() {
-        var unused = OptionalJars.WORKER.files();
+        var _ = OptionalJars.WORKER.files();
         for (String directory : given.getOrDefault(PLUGIN_PATH, "").split(",", -1)) {
             if (!Files.isDirectory(Path.of(directory.strip()))) {
                 throw CommandFailure.notFound(

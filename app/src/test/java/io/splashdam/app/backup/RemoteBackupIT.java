@@ -328,7 +328,7 @@ class RemoteBackupIT {
     private static void write(Splashdam node, String topic, String... values) {
         try (var writer = TopicWriter.of(node, topic, TEXT, TEXT)) {
             for (String value : values) {
-                var unused = writer.write("key", value);
+                var _ = writer.write("key", value);
                 writer.flush();
             }
         }

@@ -63,20 +63,21 @@ final class Scalars {
     }
 
     private static Object ofInteger(long number, LogicalTypeAnnotation logical) {
-        if (logical instanceof DecimalLogicalTypeAnnotation decimal) {
-            return BigDecimal.valueOf(number, decimal.getScale());
-        } else if (logical instanceof DateLogicalTypeAnnotation) {
-            return LocalDate.ofEpochDay(number).toString();
-        } else if (logical instanceof TimeLogicalTypeAnnotation time) {
-            long nanos = Duration.of(number, unit(time.getUnit())).toNanos();
-            return ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(nanos));
-        } else if (logical instanceof TimestampLogicalTypeAnnotation timestamp) {
-            Instant instant = Instant.EPOCH.plus(number, unit(timestamp.getUnit()));
-            return timestamp.isAdjustedToUTC()
-                    ? instant.toString()
-                    : ISO_LOCAL_DATE_TIME.format(LocalDateTime.ofInstant(instant, ZoneOffset.UTC));
-        }
-        return number;
+        return switch (logical) {
+            case DecimalLogicalTypeAnnotation decimal -> BigDecimal.valueOf(number, decimal.getScale());
+            case DateLogicalTypeAnnotation _ -> LocalDate.ofEpochDay(number).toString();
+            case TimeLogicalTypeAnnotation time -> {
+                long nanos = Duration.of(number, unit(time.getUnit())).toNanos();
+                yield ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(nanos));
+            }
+            case TimestampLogicalTypeAnnotation timestamp -> {
+                Instant instant = Instant.EPOCH.plus(number, unit(timestamp.getUnit()));
+                yield timestamp.isAdjustedToUTC()
+                        ? instant.toString()
+                        : ISO_LOCAL_DATE_TIME.format(LocalDateTime.ofInstant(instant, ZoneOffset.UTC));
+            }
+            case null, default -> number;
+        };
     }
 
     private static ChronoUnit unit(TimeUnit unit) {
@@ -95,32 +96,20 @@ final class Scalars {
     }
 
     private static Object ofBytes(Binary bytes, LogicalTypeAnnotation logical) throws CharacterCodingException {
-        if (logical instanceof StringLogicalTypeAnnotation
-                || logical instanceof EnumLogicalTypeAnnotation
-                || logical instanceof JsonLogicalTypeAnnotation) {
-            return UTF_8.newDecoder().decode(bytes.toByteBuffer()).toString();
-        } else if (logical instanceof DecimalLogicalTypeAnnotation decimal) {
-            return new BigDecimal(new BigInteger(bytes.getBytes()), decimal.getScale());
-        } else if (logical instanceof UUIDLogicalTypeAnnotation) {
-            ByteBuffer halves = ByteBuffer.wrap(bytes.getBytes());
-            return new UUID(halves.getLong(), halves.getLong()).toString();
-        } else if (logical instanceof Float16LogicalTypeAnnotation) {
-            return ofFloat16(littleEndian(bytes).getShort());
-        } else if (logical instanceof IntervalLogicalTypeAnnotation) {
-            return ofInterval(littleEndian(bytes));
-        }
-        return "\\x" + HexFormat.of().formatHex(bytes.getBytes());
-    }
-
-    /** IEEE 754 gives it a sign, five bits of exponent and ten bits of fraction. */
-    private static float ofFloat16(short bits) {
-        int exponent = (bits >> 10) & 0x1f;
-        int fraction = bits & 0x3ff;
-        float sign = bits < 0 ? -1 : 1;
-        if (exponent == 0x1f) {
-            return fraction == 0 ? sign * Float.POSITIVE_INFINITY : Float.NaN;
-        }
-        return sign * (exponent == 0 ? Math.scalb((float) fraction, -24) : Math.scalb(1024f + fraction, exponent - 25));
+        return switch (logical) {
+            case StringLogicalTypeAnnotation _, EnumLogicalTypeAnnotation _, JsonLogicalTypeAnnotation _ ->
+                UTF_8.newDecoder().decode(bytes.toByteBuffer()).toString();
+            case DecimalLogicalTypeAnnotation decimal ->
+                new BigDecimal(new BigInteger(bytes.getBytes()), decimal.getScale());
+            case UUIDLogicalTypeAnnotation _ -> {
+                ByteBuffer halves = ByteBuffer.wrap(bytes.getBytes());
+                yield new UUID(halves.getLong(), halves.getLong()).toString();
+            }
+            case Float16LogicalTypeAnnotation _ ->
+                Float.float16ToFloat(littleEndian(bytes).getShort());
+            case IntervalLogicalTypeAnnotation _ -> ofInterval(littleEndian(bytes));
+            case null, default -> "\\x" + HexFormat.of().formatHex(bytes.getBytes());
+        };
     }
 
     /** An interval has months, days and milliseconds. A {@link Duration} can read its text if it has no months. */

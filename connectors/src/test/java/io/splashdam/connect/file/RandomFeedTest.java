@@ -108,7 +108,7 @@ class RandomFeedTest {
             days.add(new ArrayList<>());
             oldestReadDay = days.size();
             for (int i = 3 + random.nextInt(4); i > 0; i--) {
-                days.get(days.size() - 1).add(newLine());
+                days.getLast().add(newLine());
             }
             int mishap = days.size() < 3 ? -1 : random.nextInt(12);
             boolean overlaps = style != Style.DAILY;

@@ -160,7 +160,7 @@ class HttpSourceProcessesIT {
             String line = output.readLine();
             assertThat(line).as("The program has ended after %s", lines).isNotNull();
             lines.add(line);
-        } while (!lines.get(lines.size() - 1).startsWith("running "));
+        } while (!lines.getLast().startsWith("running "));
         return process;
     }
 

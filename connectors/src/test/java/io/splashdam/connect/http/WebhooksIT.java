@@ -80,7 +80,7 @@ class WebhooksIT {
 
     @Test
     void gitHubSendsJsonOrAFormThroughAProxy() throws Exception {
-        try (var unused =
+        try (var _ =
                 serve("key=repository.id", "header.X-GitHub-Event=event", "signature=github", "secret=" + SECRET)) {
             for (String body : List.of(PUSH, "payload=" + URLEncoder.encode(PUSH, UTF_8))) {
                 String signature = "X-Hub-Signature-256: " + ofGitHub(body.getBytes(UTF_8));
@@ -139,7 +139,7 @@ class WebhooksIT {
     @Test
     void stripeSignsTheTimeAndTheBody() throws Exception {
         String event = "{\n  \"data\": {\"object\": {\"id\": \"pi_1\"}}\n}";
-        try (var unused = serve("key=data.object.id", "signature=stripe", "secret=" + SECRET)) {
+        try (var _ = serve("key=data.object.id", "signature=stripe", "secret=" + SECRET)) {
             long now = Instant.now().getEpochSecond();
             for (long time : List.of(now, now - 3_600)) {
                 String signature = HexFormat.of().formatHex(hmac((time + "." + event).getBytes(UTF_8)));
@@ -154,7 +154,7 @@ class WebhooksIT {
     @Test
     void theIdOfAStandardWebhookCanBeTheKey() throws Exception {
         String secret = "secret=whsec_" + Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8));
-        try (var unused = serve("key=id", "header.svix-id=id", "signature=standard", secret)) {
+        try (var _ = serve("key=id", "header.svix-id=id", "signature=standard", secret)) {
             String now = String.valueOf(Instant.now().getEpochSecond());
             String signature = Base64.getEncoder().encodeToString(hmac(("msg_1." + now + ".{}").getBytes(UTF_8)));
 
@@ -167,7 +167,7 @@ class WebhooksIT {
 
     @Test
     void cloudEventsHaveTheirAttributesInHeadersOrInTheBody() throws Exception {
-        try (var unused = serve("key=subject", "header.ce-subject=subject", "header.ce-type=type")) {
+        try (var _ = serve("key=subject", "header.ce-subject=subject", "header.ce-type=type")) {
             assertThat(hook.post("{\"type\":7}", "Ce-Type", "paid", "Ce-Subject", "1+1%20%E2%82%AC"))
                     .startsWith("200 ");
             assertThat(hook.raw("3.0", POST, "ce-subject: 5% of \"é\"")).startsWith("HTTP/1.1 200");
@@ -188,7 +188,7 @@ class WebhooksIT {
     void aSenderOfCloudEventsAsksForConsentWithATokenInTheUrl() throws Exception {
         String target = " /sources/orders?a=b&access_token=x+y%2F HTTP/1.1";
         String asking = "WebHook-Request-Origin: events.example";
-        try (var unused = serve("token=x+y/")) {
+        try (var _ = serve("token=x+y/")) {
             assertThat(hook.raw("", "OPTIONS" + target, PROXY, asking))
                     .startsWith("HTTP/1.1 200")
                     .contains("WebHook-Allowed-Origin: *");
@@ -208,7 +208,7 @@ class WebhooksIT {
         String token = "Authorization: Bearer secret";
         // A sender repeats its request after this status, but not after 403.
         assertThat(hook.raw("{}", POST, PROXY, token)).startsWith("HTTP/1.1 503");
-        try (var unused = serve("token=secret")) {
+        try (var _ = serve("token=secret")) {
             assertThat(hook.raw("{}", POST, PROXY, token)).startsWith("HTTP/1.1 200");
             assertThat(hook.raw("{}", POST, PROXY)).startsWith("HTTP/1.1 401");
             assertThat(hook.raw("", "GET /metrics HTTP/1.1", PROXY, token)).startsWith("HTTP/1.1 403");
@@ -220,7 +220,7 @@ class WebhooksIT {
     @Test
     void theLimitOfABodyAppliesAfterGzip() throws Exception {
         byte[] largest = gzip(PUSH + " ".repeat((2 << 20) - PUSH.length()));
-        try (var unused = serve()) {
+        try (var _ = serve()) {
             assertThat(hook.post(largest, "Content-Encoding", "gzip")).startsWith("200 ");
             assertThat(hook.post(gzip(PUSH + " ".repeat(2 << 20)), "Content-Encoding", "gzip"))
                     .startsWith("413 ")
@@ -236,7 +236,7 @@ class WebhooksIT {
     @Test
     void aSenderMaySignBeforeOrAfterItCompresses() throws Exception {
         byte[] compressed = gzip(PUSH);
-        try (var unused = serve("signature=github", "secret=" + SECRET)) {
+        try (var _ = serve("signature=github", "secret=" + SECRET)) {
             for (byte[] signed : List.of(compressed, PUSH.getBytes(UTF_8))) {
                 assertThat(hook.post(compressed, "Content-Encoding", "gzip", "X-Hub-Signature-256", ofGitHub(signed)))
                         .startsWith("200 ");
@@ -248,7 +248,7 @@ class WebhooksIT {
     void aTokenDoesNotReplaceASignatureNorTheReverse() throws Exception {
         String signature = "X-Hub-Signature-256: " + ofGitHub(PUSH.getBytes(UTF_8));
         String token = "Authorization: Bearer t";
-        try (var unused = serve("token=t", "signature=github", "secret=" + SECRET)) {
+        try (var _ = serve("token=t", "signature=github", "secret=" + SECRET)) {
             assertThat(hook.raw(PUSH, POST, token)).startsWith("HTTP/1.1 401");
             assertThat(hook.raw(PUSH, POST, signature)).startsWith("HTTP/1.1 401");
             assertThat(hook.raw(PUSH, POST, token, signature)).startsWith("HTTP/1.1 200");

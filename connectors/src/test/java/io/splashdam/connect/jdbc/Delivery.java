@@ -95,8 +95,7 @@ public final class Delivery {
     public static Map<Long, String> deliver(Sink sink, List<SinkRecord> records) throws IOException {
         Map<Long, String> rejected = new TreeMap<>();
         List<SinkRecord> left = new ArrayList<>(records);
-        Map<TopicPartition, Long> next =
-                Map.of(PARTITION, records.get(records.size() - 1).offset() + 1);
+        Map<TopicPartition, Long> next = Map.of(PARTITION, records.getLast().offset() + 1);
         while (true) {
             try {
                 sink.write(left, next);

@@ -196,7 +196,7 @@ class RunningReplacementIT {
         splashdam.client().createTopicIfAbsent("rows", 1, Map.of());
         try (var writer = TopicWriter.of(splashdam, "rows", Serdes.String(), Serdes.String())) {
             for (int id = from; id < to; id++) {
-                var unused = writer.write("key", "{\"id\":" + id + ",\"n\":" + id + "}");
+                var _ = writer.write("key", "{\"id\":" + id + ",\"n\":" + id + "}");
             }
         }
     }

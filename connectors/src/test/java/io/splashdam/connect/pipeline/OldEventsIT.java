@@ -245,7 +245,7 @@ class OldEventsIT {
     private static void send(String topic, String value) {
         Map<String, Object> settings = Map.of("bootstrap.servers", kafka.bootstrap(), "enable.idempotence", false);
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            var unused = producer.send(new ProducerRecord<>(topic, 0, LONG_AGO.toEpochMilli(), "key", value));
+            var _ = producer.send(new ProducerRecord<>(topic, 0, LONG_AGO.toEpochMilli(), "key", value));
         }
     }
 

@@ -359,8 +359,8 @@ class ReplayedJoinsIT {
                 var orders = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
             for (int time = 1; time <= 2_000; time++) {
                 for (String shop : time % 500 == 0 ? List.of("a", "d") : List.of("a")) {
-                    var unused = prices.write(shop, "" + time, 10L * time);
-                    unused = orders.write(shop, shop + time, 10L * time + 1);
+                    var _ = prices.write(shop, "" + time, 10L * time);
+                    var _ = orders.write(shop, shop + time, 10L * time + 1);
                     expected.put(shop + time, "" + time);
                 }
             }
@@ -623,7 +623,7 @@ class ReplayedJoinsIT {
 
     private void write(String topic, String key, @Nullable String value) {
         try (var writer = TopicWriter.of(log, topic, Serdes.String(), Serdes.String())) {
-            var unused = writer.write(key, value, System.currentTimeMillis());
+            var _ = writer.write(key, value, System.currentTimeMillis());
         }
     }
 

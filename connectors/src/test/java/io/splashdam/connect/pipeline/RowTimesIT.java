@@ -327,7 +327,7 @@ class RowTimesIT extends SnapshotFixture {
         try (var log = Splashdam.open(directory.resolve("data"));
                 var writer = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
             for (int id = 0; id < 20; id++) {
-                var unused = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
+                var _ = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
             }
         }
         expectMatches(20, definition);
@@ -359,7 +359,7 @@ class RowTimesIT extends SnapshotFixture {
                 var writer = TopicWriter.of(log, "orders", Serdes.String(), Serdes.String())) {
             CompactedTopic.write(logClient, "books", "books-splashdam-records", Map.of("rows/owners", ""), 0);
             for (int id = 0; id < 20; id++) {
-                var unused = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
+                var _ = writer.write(String.valueOf(id), "{\"at\":null}", System.currentTimeMillis());
             }
         }
 

@@ -49,7 +49,7 @@ abstract class SnapshotFixture {
         try (var writer = TopicWriter.of(log, topic, Serdes.String(), Serdes.String())) {
             for (int id = first; id < first + ORDERS; id += step) {
                 String event = "{\"at\":\"" + Instant.ofEpochSecond(id) + "\"}" + " ".repeat(1_000);
-                var unused = writer.write(String.valueOf(id), event, id * 1_000L);
+                var _ = writer.write(String.valueOf(id), event, id * 1_000L);
             }
         }
     }

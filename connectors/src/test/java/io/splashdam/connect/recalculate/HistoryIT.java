@@ -161,7 +161,7 @@ class HistoryIT extends ShopFixture {
         run(program(SHOP));
         if (hasProducer) {
             try (var writer = TopicWriter.of(splashdam, "shops", Serdes.String(), Serdes.String())) {
-                var unused = writer.write("s7", "{\"city\":\"Bodo\"}", 0);
+                var _ = writer.write("s7", "{\"city\":\"Bodo\"}", 0);
             }
         }
 
@@ -615,7 +615,7 @@ class HistoryIT extends ShopFixture {
             for (int i = 0; i < count; i++) {
                 var order = new Line("p", "s1", ShopFiles.OPENING.plus(Duration.ofHours(50)), "7");
                 String json = "{\"id\":\"p\",\"placed\":\"" + order.placed() + "\",\"cents\":7}";
-                var unused = writer.write("s1", json, System.currentTimeMillis());
+                var _ = writer.write("s1", json, System.currentTimeMillis());
                 input.deleted.add(order);
             }
         }

@@ -224,7 +224,7 @@ final class Origins {
         diary.add("produce " + order);
         try (var writer = TopicWriter.of(splashdam, "orders", Serdes.String(), Serdes.String())) {
             String json = "{\"id\":\"%s\",\"placed\":\"%s\",\"cents\":777}".formatted(order.id(), order.placed());
-            var unused = writer.write(order.shop(), json, System.currentTimeMillis());
+            var _ = writer.write(order.shop(), json, System.currentTimeMillis());
         }
         ledger.deliver(order, night, true);
     }

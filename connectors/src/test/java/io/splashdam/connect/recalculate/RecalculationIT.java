@@ -315,7 +315,7 @@ class RecalculationIT extends ShopFixture {
                 .recalculateOnChange();
         run(counting.apply(1));
         try (var clicks = TopicWriter.of(splashdam, "clicks", Serdes.String(), Serdes.String())) {
-            var unused = clicks.write("home", "ada", 1_000);
+            var _ = clicks.write("home", "ada", 1_000);
         }
         run(counting.apply(1));
         ShopFiles.expire(splashdam, "clicks");

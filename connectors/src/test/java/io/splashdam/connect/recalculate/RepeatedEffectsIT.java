@@ -205,7 +205,7 @@ class RepeatedEffectsIT {
     private void beat(String... keys) {
         try (var writer = TopicWriter.of(splashdam, "beats", Serdes.String(), Serdes.String())) {
             for (String key : keys) {
-                var unused = writer.write(key, "\"" + key + " silent\"");
+                var _ = writer.write(key, "\"" + key + " silent\"");
             }
         }
     }
@@ -609,7 +609,7 @@ class RepeatedEffectsIT {
             for (int hour = firstHour; hour <= lastHour; hour++) {
                 for (long timeMs : List.of(hour * HOUR_MS + 1_000, hour * HOUR_MS + 60_000)) {
                     users.forEach(user -> {
-                        var unused = clicks.write(user, "/tea", timeMs);
+                        var _ = clicks.write(user, "/tea", timeMs);
                     });
                 }
             }

@@ -38,7 +38,7 @@ class TopicSourceIT {
                 StringBuilder more = new StringBuilder();
                 for (int i = 0; i < 200; i++) {
                     lines.add("line " + lines.size());
-                    more.append(lines.get(lines.size() - 1)).append('\n');
+                    more.append(lines.getLast()).append('\n');
                 }
                 Files.writeString(input, more, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
                 try (ConnectRunner writer = new ConnectRunner("write", Embedded.on(there));

@@ -69,7 +69,7 @@ final class Monitor implements AutoCloseable {
 
     void start() {
         for (Runnable work : List.<Runnable>of(this::measure, this::publish)) {
-            var unused = threads.scheduleWithFixedDelay(work, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+            var _ = threads.scheduleWithFixedDelay(work, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
     }
 

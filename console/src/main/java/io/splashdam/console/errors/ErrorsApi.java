@@ -82,7 +82,7 @@ public final class ErrorsApi implements Check, AutoCloseable {
 
     @Override
     public List<Finding> findings(Snapshot snapshot) {
-        var unused = refresh(snapshot, CHECK_MS);
+        var _ = refresh(snapshot, CHECK_MS);
         return letters.summaries()
                 .filter(topic -> topic.count() > 0)
                 .map(TopicErrors::finding)

@@ -108,7 +108,7 @@ interface LedgerTransaction extends AutoCloseable {
             var sent = new ProducerRecord<>(topic, partition, record.timestampMs(), record.key(), record.value());
             record.headers().forEach(header -> sent.headers().add(header.key(), header.value()));
             // The commit reports a failure.
-            var unused = producer.send(sent);
+            var _ = producer.send(sent);
         }
 
         @Override

@@ -89,7 +89,7 @@ public final class LagCheck implements Check {
         Assigned known = assigned.getOrDefault(group.id(), new Assigned(Set.of(), 0));
         if (Math.abs(nowMs - known.askedMs()) > ASSIGNMENT_AGE_MS && questions++ < MAX_QUESTIONS_PER_ROUND) {
             assigned.put(group.id(), new Assigned(known.topics(), nowMs));
-            var unused = assignedTopics
+            var _ = assignedTopics
                     .apply(group)
                     .thenAccept(topics -> assigned.put(group.id(), new Assigned(topics, nowMs)));
         }

@@ -158,7 +158,7 @@ public final class Search {
 
     /** Adds a gap to the progress of this slice. */
     public void report(Gap gap) {
-        Gap last = gaps.isEmpty() ? null : gaps.get(gaps.size() - 1);
+        Gap last = gaps.isEmpty() ? null : gaps.getLast();
         if (last != null
                 && last.partition() == gap.partition()
                 && last.from() == gap.to()

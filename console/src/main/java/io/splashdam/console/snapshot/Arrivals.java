@@ -13,8 +13,8 @@ final class Arrivals {
 
     void add(long nowMs, long highWatermark) {
         marks.removeIf(mark -> mark.highWatermark() > highWatermark || mark.timeMs() >= nowMs);
-        if (isResting() && marks.get(marks.size() - 1).highWatermark() == highWatermark) {
-            marks.remove(marks.size() - 1);
+        if (isResting() && marks.getLast().highWatermark() == highWatermark) {
+            marks.removeLast();
         }
         marks.add(new Mark(nowMs, highWatermark));
         if (marks.size() > MAX_MARKS) {

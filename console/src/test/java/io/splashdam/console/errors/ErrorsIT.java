@@ -379,7 +379,7 @@ class ErrorsIT {
                 new StringSerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
-            var unused = producer.send(new ProducerRecord<>("orders", 1, "a", "v"));
+            var _ = producer.send(new ProducerRecord<>("orders", 1, "a", "v"));
             producer.flush();
             producer.abortTransaction();
         }

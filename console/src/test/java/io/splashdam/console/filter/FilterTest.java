@@ -130,7 +130,7 @@ class FilterTest {
                 .toList();
         for (String a : numbers) {
             for (String b : numbers) {
-                char operator = "<=>".charAt(1 + new BigDecimal(a).compareTo(new BigDecimal(b)));
+                char operator = "<=>".charAt(1 + Integer.signum(new BigDecimal(a).compareTo(new BigDecimal(b))));
                 assertThat(filter("value " + operator + b).matches(0, record(a)))
                         .as(a + operator + b)
                         .isTrue();

@@ -52,12 +52,12 @@ class GroupsIT {
             producer.initTransactions();
             producer.beginTransaction();
             for (int minutes : List.of(150, 90, 30, 10)) {
-                var unused = producer.send(new ProducerRecord<>(
+                var _ = producer.send(new ProducerRecord<>(
                         "orders", 0, System.currentTimeMillis() - minutes * MINUTE_MS, "key", "value"));
             }
             producer.commitTransaction();
             producer.beginTransaction();
-            var unused = producer.send(new ProducerRecord<>("orders", "aborted"));
+            var _ = producer.send(new ProducerRecord<>("orders", "aborted"));
             producer.flush();
             producer.abortTransaction();
         }

@@ -155,7 +155,7 @@ class MessagesIT {
             for (Runnable end : List.<Runnable>of(
                     producer::abortTransaction, producer::commitTransaction, producer::abortTransaction, () -> {})) {
                 producer.beginTransaction();
-                var unused = producer.send(new ProducerRecord<>("orders", 0, "k", "v"));
+                var _ = producer.send(new ProducerRecord<>("orders", 0, "k", "v"));
                 producer.flush();
                 end.run();
             }

@@ -79,7 +79,7 @@ class SlowServiceIT {
                 new StringSerializer(),
                 new StringSerializer())) {
             for (int i = 0; i < 50; i++) {
-                var unused = producer.send(new ProducerRecord<>("orders", "k" + i, "order"));
+                var _ = producer.send(new ProducerRecord<>("orders", "k" + i, "order"));
             }
         }
     }

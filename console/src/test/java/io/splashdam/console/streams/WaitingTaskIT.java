@@ -144,7 +144,7 @@ class WaitingTaskIT {
                 new StringSerializer(),
                 new StringSerializer())) {
             for (int city = 0; city < 10; city++) {
-                var unused = producer.send(new ProducerRecord<>("orders", toPartition, timestampMs, "", "city" + city));
+                var _ = producer.send(new ProducerRecord<>("orders", toPartition, timestampMs, "", "city" + city));
             }
         }
     }

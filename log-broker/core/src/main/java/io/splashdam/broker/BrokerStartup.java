@@ -414,10 +414,10 @@ final class BrokerStartup {
         long intervalMs = initial.storage().retentionCheckIntervalMs();
         Runnable expire = () ->
                 storage.directory().removal().expire(initial.storage().setAsideRetentionMs(), expiryClock.earliestMs());
-        var unused = timer.scheduleWithFixedDelay(expire, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(expire, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
         if (!disk.isDurable() && storage.ring() instanceof InlineRing ring) {
             // Segments are compacted and freed only after a checkpoint. In memory, no full journal causes one.
-            var unusedToo = timer.scheduleWithFixedDelay(() -> checkpoint(ring), 1, 1, TimeUnit.SECONDS);
+            var _ = timer.scheduleWithFixedDelay(() -> checkpoint(ring), 1, 1, TimeUnit.SECONDS);
         }
         mode.serveBackups(storage, timer);
         return timer;
@@ -440,7 +440,7 @@ final class BrokerStartup {
         Peers peers = loaded.peers();
         if (peers != null) {
             var clocks = new PeerClocks(expiryClock, peers, images);
-            var unused = timer.scheduleWithFixedDelay(clocks::tick, 0, PeerClocks.TICK_MS, TimeUnit.MILLISECONDS);
+            var _ = timer.scheduleWithFixedDelay(clocks::tick, 0, PeerClocks.TICK_MS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -146,7 +146,7 @@ final class ClusterNode implements NodeMode {
 
     private void leave() {
         log.error("A log has failed, so other brokers take over the partitions. Check the disk, then restart.");
-        var unused = controlPlane.controlledShutdown();
+        var _ = controlPlane.controlledShutdown();
     }
 
     @Override

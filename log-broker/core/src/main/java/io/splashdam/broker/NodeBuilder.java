@@ -129,7 +129,7 @@ public final class NodeBuilder {
         CompletableFuture<Void> expired = new CompletableFuture<>();
         CompletableFuture<Boolean> isInTime = new CompletableFuture<>();
         if (timeout != null) {
-            var unused = isInTime.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
+            var _ = isInTime.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .thenAccept(inTime -> {
                         if (!inTime) {
                             expired.complete(null);

@@ -132,7 +132,7 @@ public final class Splashdam implements AutoCloseable {
                 }
             }
             if (controlPlane != null) {
-                var unused = controlPlane.failure().thenRunAsync(broker::close);
+                var _ = controlPlane.failure().thenRunAsync(broker::close);
             }
             broker.markReady();
         } catch (IOException | RuntimeException e) {

@@ -248,7 +248,7 @@ public final class KafkaSharePartition {
         @Override
         public void add(TimerTask task) {
             // A task without an entry counts as cancelled.
-            var unused = new TimerTaskEntry(task, nowMs + task.delayMs);
+            var _ = new TimerTaskEntry(task, nowMs + task.delayMs);
             tasks.computeIfAbsent(nowMs + task.delayMs, dueMs -> new ArrayList<>())
                     .add(task);
         }

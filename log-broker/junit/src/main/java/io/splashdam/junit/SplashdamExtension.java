@@ -305,7 +305,7 @@ public final class SplashdamExtension
 
     private TestBroker prepared() {
         // Invalid settings must not leave a directory behind.
-        var unused = BrokerConfig.of(settings);
+        var _ = BrokerConfig.of(settings);
         if (!isOnDisk) {
             return new TestBroker(settings, new MemoryDisk(), Broker.Threads.CALLER, port);
         }

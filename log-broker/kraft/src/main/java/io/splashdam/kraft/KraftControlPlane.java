@@ -143,7 +143,7 @@ final class KraftControlPlane implements ControlPlane {
         var lifecycle = new BrokerLifecycle(config.nodeId(), epoch, cluster.heartbeatIntervalMs());
         var heartbeats = components.add(new Heartbeats(lifecycle, channel, images::appliedOffset, this::onReplaced));
         heartbeats.sendNow();
-        var unused = node.failure().thenRun(heartbeats::stop);
+        var _ = node.failure().thenRun(heartbeats::stop);
         var isrChannel = components.add(new ControllerChannel(
                 "splashdam-alter-partition", node.raft()::leader, ISR_TIMEOUT_MS, node.toControllers()));
         return new Session(
@@ -213,7 +213,7 @@ final class KraftControlPlane implements ControlPlane {
         CompletableFuture<Void> unfenced = CompletableFuture.allOf(
                 precondition.thenCompose(ready -> session().heartbeats().unfence()),
                 session().images().unfenced());
-        var unused = node.aborted().thenAccept(reason -> unfenced.completeExceptionally(new IOException(reason)));
+        var _ = node.aborted().thenAccept(reason -> unfenced.completeExceptionally(new IOException(reason)));
 
         return unfenced;
     }
@@ -227,7 +227,7 @@ final class KraftControlPlane implements ControlPlane {
     public void setAside(List<TopicIdPartition> replicas, boolean isAside, Runnable whenDone) {
         Uuid directory = isAside ? DirectoryId.LOST : node.raft().identity().requiredDirectoryId();
         var request = DirectoryAssignment.request(config.nodeId(), session().epoch(), directory, replicas);
-        var unused = session()
+        var _ = session()
                 .isrChannel()
                 .sendOnce(new AssignReplicasToDirsRequest.Builder(request))
                 .whenCompleteAsync((response, failure) -> whenDone.run());

@@ -244,18 +244,13 @@ final class QuorumNode implements ControlPlaneFactory.ControllerNode {
 
     /** Later starts are not checked, because the cluster then depends on this broker's replicas. */
     private void checkFirstJoin() throws IOException {
-        while (true) {
-            try {
-                Compatibility.checkAcls(raft.image().get(), config.authorizer());
-                Compatibility.check(raft.image().get(), config);
-                return;
-            } catch (JoinRefusedException e) {
-                close();
-                directory.discard();
-                throw e;
-            } catch (IOException e) {
-                waiting.pause(FailureText.of(e));
-            }
+        try {
+            Compatibility.checkAcls(raft.image().get(), config.authorizer());
+            Compatibility.check(raft.image().get(), config);
+        } catch (JoinRefusedException e) {
+            close();
+            directory.discard();
+            throw e;
         }
     }
 

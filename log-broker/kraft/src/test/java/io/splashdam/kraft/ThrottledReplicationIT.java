@@ -78,7 +78,7 @@ class ThrottledReplicationIT {
         long totalBytes = (long) RATE * SECONDS;
         cluster.create(topic, PARTITIONS, 1);
         for (int i = 0; i < totalBytes / VALUE.length(); i++) {
-            var unused = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, VALUE));
+            var _ = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, VALUE));
         }
         producer.flush();
         for (String role : roles.split(" ", -1)) {

@@ -289,7 +289,7 @@ class AuthorizationMisuseIT {
         assertThat(lines.get(0))
                 .startsWith("event=access.denied operation=DESCRIBE type=GROUP")
                 .contains("principal=User:eve");
-        assertThat(lines.get(lines.size() - 1))
+        assertThat(lines.getLast())
                 .startsWith("event=acl.created permission=ALLOW for=User:other")
                 .contains("principal=User:root");
         assertThat(node.broker.audit().refusalCount()).isEqualTo(2_000);

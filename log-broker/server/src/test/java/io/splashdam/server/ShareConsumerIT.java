@@ -154,7 +154,7 @@ class ShareConsumerIT {
             producer.initTransactions();
             producer.beginTransaction();
             for (int i = 0; i < aborted; i++) {
-                var unused = producer.send(new ProducerRecord<>(TOPIC, "aborted"));
+                var _ = producer.send(new ProducerRecord<>(TOPIC, "aborted"));
             }
             producer.flush();
             producer.abortTransaction();
@@ -268,7 +268,7 @@ class ShareConsumerIT {
     private void produce(int count, String value) {
         try (var producer = producer(Map.of("linger.ms", 10_000))) {
             for (int i = 0; i < count; i++) {
-                var unused = producer.send(new ProducerRecord<>(TOPIC, "key", value));
+                var _ = producer.send(new ProducerRecord<>(TOPIC, "key", value));
             }
         }
     }

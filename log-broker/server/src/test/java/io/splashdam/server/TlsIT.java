@@ -250,7 +250,7 @@ class TlsIT {
     private boolean completesHandshake(SslHandler client) throws InterruptedException {
         var loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try {
-            var unused = new Bootstrap()
+            var _ = new Bootstrap()
                     .group(loop)
                     .channel(NioSocketChannel.class)
                     .handler(client)

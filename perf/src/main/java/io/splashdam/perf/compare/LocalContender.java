@@ -58,7 +58,7 @@ public final class LocalContender implements Contender {
     static String withoutLocalPaths(List<String> words) {
         List<String> shown = new ArrayList<>();
         for (String word : words) {
-            if (!shown.isEmpty() && shown.get(shown.size() - 1).equals("-cp")) {
+            if (!shown.isEmpty() && shown.getLast().equals("-cp")) {
                 shown.add("<" + word.split(File.pathSeparator, -1).length + " jars>");
             } else if (!word.startsWith("-Dsplashdam.started")) {
                 shown.add(ShownSettings.ofWord(word).replaceFirst("(^|=)/.*/", "$1…/"));

@@ -89,7 +89,7 @@ public final class FailoverLoad {
             long number = sent++;
             byte[] value = ByteBuffer.allocate(RECORD_BYTES).putLong(number).array();
             int partition = (int) (number % topic.partitions());
-            var unused = producer.send(new ProducerRecord<>(topic.name(), partition, null, value), (place, error) -> {
+            var _ = producer.send(new ProducerRecord<>(topic.name(), partition, null, value), (place, error) -> {
                 if (error == null) {
                     acknowledgements.onAcknowledged(number, partition, place.offset(), System.nanoTime());
                 } else {

@@ -51,7 +51,7 @@ public final class KafkaTransactionsLoad implements Load {
                 byte[] value = values.value(schedule.index() * topic.partitions() + partition);
                 valueBytes += value.length;
                 // The commit fails if a record does.
-                var unused = producer.send(new ProducerRecord<>(topic.name(), partition, null, value));
+                var _ = producer.send(new ProducerRecord<>(topic.name(), partition, null, value));
             }
             Producers.commit(producer);
             schedule.meter().onCompleted(1, valueBytes, System.nanoTime() - schedule.dueNs());

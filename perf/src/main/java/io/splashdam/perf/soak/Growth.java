@@ -51,7 +51,7 @@ public record Growth(String process, String quantity, double early, double late,
     }
 
     static double warmUpMinutes(List<Sample> samples) {
-        double minutes = samples.isEmpty() ? 0 : samples.get(samples.size() - 1).minute();
+        double minutes = samples.isEmpty() ? 0 : samples.getLast().minute();
         return Math.max(MIN_WARM_UP_MINUTES, minutes / 6);
     }
 

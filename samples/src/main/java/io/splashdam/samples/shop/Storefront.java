@@ -49,12 +49,12 @@ final class Storefront implements AutoCloseable {
         BigDecimal total = BigDecimal.valueOf(items * random.nextLong(300, 15_000), 2);
         var order = new Order("o-" + ++orderId, CITIES.get(customer % CITIES.size()), items, total);
         long timestampMs = System.currentTimeMillis() - (orderId % ORDERS_PER_LATE_ORDER == 0 ? LATE_MS : 0);
-        var unused = producer.send(new ProducerRecord<>(Checkout.ORDERS, null, timestampMs, "c-" + customer, order));
+        var _ = producer.send(new ProducerRecord<>(Checkout.ORDERS, null, timestampMs, "c-" + customer, order));
     }
 
     private void issueCard(int id) {
         var customer = new Customer(NAMES.get(id % NAMES.size()), String.valueOf(random.nextInt(1000, 10_000)));
-        var unused = producer.send(new ProducerRecord<>(Checkout.CUSTOMERS, "c-" + id, customer));
+        var _ = producer.send(new ProducerRecord<>(Checkout.CUSTOMERS, "c-" + id, customer));
     }
 
     @Override

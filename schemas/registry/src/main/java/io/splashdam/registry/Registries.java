@@ -41,7 +41,7 @@ public final class Registries implements SchemaRegistryFactory {
     /** Reads the log while the broker completes its start, so that the first request need not wait for that. */
     private static void load(Replica replica) {
         try {
-            var unused = replica.read(Catalog::revision);
+            var _ = replica.read(Catalog::revision);
         } catch (Refusal e) {
             // Each request tries again, and reports the reason.
         }

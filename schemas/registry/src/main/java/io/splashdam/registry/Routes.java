@@ -152,7 +152,7 @@ final class Routes {
         String method = request.method().equals("HEAD") ? "GET" : request.method();
         List<String> path = request.path();
         // Some clients end the path with a slash.
-        path = !path.isEmpty() && path.get(path.size() - 1).isEmpty() ? path.subList(0, path.size() - 1) : path;
+        path = !path.isEmpty() && path.getLast().isEmpty() ? path.subList(0, path.size() - 1) : path;
         for (Route route : routes) {
             if (route.method.equals(method) && route.matches(path)) {
                 Object response = route.handler.apply(new Call(request, route.pattern, access));

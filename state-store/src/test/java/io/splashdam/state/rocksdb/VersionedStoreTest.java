@@ -183,7 +183,7 @@ class VersionedStoreTest {
         }
 
         String last() {
-            Change last = records.get(records.size() - 1);
+            Change last = records.getLast();
             return last.timeMs() + " "
                     + (last.value() == null ? "null" : new String(last.value(), StandardCharsets.UTF_8));
         }

@@ -109,7 +109,7 @@ final class Svg {
 
     private void draw(Path path) {
         List<Point> points = path.points();
-        Point last = points.get(points.size() - 1);
+        Point last = points.getLast();
         double x = points.get(0).x();
         double y = points.get(0).y() + points.get(0).height() / 2;
         text.append(format("<path class=\"line\" marker-end=\"url(#tip)\" d=\"M%.1f,%.1f", x, y));

@@ -74,7 +74,7 @@ final class Expected {
 
     static Map<String, Long> last(Map<String, List<Long>> values) {
         Map<String, Long> last = new HashMap<>();
-        values.forEach((key, all) -> last.put(key, all.get(all.size() - 1)));
+        values.forEach((key, all) -> last.put(key, all.getLast()));
         return last;
     }
 

@@ -80,7 +80,7 @@ class ChangelogExpiryOnKafkaIT {
     }
 
     private static void send(Producer<String, String> producer, String key, int day) {
-        var unused = producer.send(new ProducerRecord<>("events", 0, FIRST_MS + day * DAY_MS, key, ""));
+        var _ = producer.send(new ProducerRecord<>("events", 0, FIRST_MS + day * DAY_MS, key, ""));
     }
 
     private static void catchUp(Producer<String, String> producer, KafkaStreams app) throws InterruptedException {

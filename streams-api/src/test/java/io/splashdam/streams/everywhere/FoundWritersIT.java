@@ -317,7 +317,7 @@ class FoundWritersIT {
     private void append(List<Order> orders) {
         try (var producer = new KafkaProducer<>(client(), TEXT.serializer(), Shop.ORDER.serializer())) {
             for (Order order : orders) {
-                var unused = producer.send(new ProducerRecord<>("orders", null, order.timeMs(), order.id(), order));
+                var _ = producer.send(new ProducerRecord<>("orders", null, order.timeMs(), order.id(), order));
             }
         }
     }

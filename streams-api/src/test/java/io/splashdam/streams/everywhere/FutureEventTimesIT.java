@@ -121,7 +121,7 @@ class FutureEventTimesIT {
             Map.of("a", Duration.ZERO, "b", Duration.ofHours(2), "c", Duration.ofDays(365))
                     .forEach((key, ahead) -> {
                         String timeMs = String.valueOf(System.currentTimeMillis() + ahead.toMillis());
-                        var unused = producer.send(new ProducerRecord<>(id + "-in", key, timeMs));
+                        var _ = producer.send(new ProducerRecord<>(id + "-in", key, timeMs));
                     });
         }
     }

@@ -103,7 +103,7 @@ class OtherTeamsIT {
                 try (var orders = TopicWriter.of(splashdam, "orders", TEXT, Shop.ORDER)) {
                     for (int index = partition; index < ORDERS.size(); index += Shop.PARTITIONS) {
                         Order order = ORDERS.get(index);
-                        var unused = orders.write(
+                        var _ = orders.write(
                                 new ProducerRecord<>("orders", partition, order.timeMs(), order.id(), order));
                     }
                 }

@@ -209,7 +209,7 @@ class SameEverywhereIT {
 
     private static Map<String, String> last(Map<String, List<String>> values) {
         Map<String, String> last = new HashMap<>();
-        values.forEach((key, all) -> last.put(key, all.get(all.size() - 1)));
+        values.forEach((key, all) -> last.put(key, all.getLast()));
         return last;
     }
 }

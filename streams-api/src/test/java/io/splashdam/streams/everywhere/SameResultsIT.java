@@ -277,7 +277,7 @@ class SameResultsIT {
     void punctuationFindsEachPauseBeforeTheRecordThatEndsIt() throws Exception {
         // A customer orders every three minutes.
         Map<String, String> paused = new HashMap<>();
-        long lastMs = ORDERS.get(ORDERS.size() - 1).timeMs();
+        long lastMs = ORDERS.getLast().timeMs();
         ORDERS.stream()
                 .filter(order -> order.timeMs() < lastMs - 180_000)
                 .forEach(order -> paused.put(order.id(), "paused"));

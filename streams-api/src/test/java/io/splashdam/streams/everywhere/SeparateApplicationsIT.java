@@ -321,7 +321,7 @@ class SeparateApplicationsIT {
                 Map.<String, Object>of("bootstrap.servers", shop.bootstrap), TEXT.serializer(), ORDER.serializer())) {
             IntStream.range(0, ORDERS.size()).filter(isAppended).forEach(index -> {
                 Order order = ORDERS.get(index);
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>(input, index % Shop.PARTITIONS, order.timeMs(), order.id(), order));
             });
         }

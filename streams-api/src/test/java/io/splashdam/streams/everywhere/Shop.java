@@ -92,7 +92,7 @@ final class Shop implements AutoCloseable {
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", bootstrap), new StringSerializer(), serde.serializer())) {
             for (V value : values) {
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>(topic, null, timeMs.applyAsLong(value), key.apply(value), value));
             }
         }

@@ -196,7 +196,7 @@ class StoppedWritersIT {
         try (var writer = TopicWriter.of(splashdam, topic, TEXT, TEXT)) {
             for (int second = fromSecond; second < toSecond; second++) {
                 long timeMs = START_MS + 1_000L * second;
-                var unused = writer.write(
+                var _ = writer.write(
                         new ProducerRecord<>(topic, null, timeMs, "key " + second % 4, topic + " " + second));
             }
         }

@@ -49,7 +49,7 @@ public final class HttpSender {
         @Override
         public void onSubscribe(Subscription subscription) {
             body.onSubscribe(subscription);
-            var unused = getBody()
+            var _ = getBody()
                     .orTimeout(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)
                     .whenComplete((result, failure) -> {
                         if (failure != null) {

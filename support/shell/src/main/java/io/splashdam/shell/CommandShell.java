@@ -71,7 +71,7 @@ public final class CommandShell {
 
     private static int runLast(ParseResult parsed) {
         List<CommandLine> path = parsed.asCommandLineList();
-        CommandLine last = path.get(path.size() - 1);
+        CommandLine last = path.getLast();
         boolean isHelp = path.stream().anyMatch(each -> each.isUsageHelpRequested() || each.isVersionHelpRequested());
         if (!last.getSubcommands().isEmpty() && !isHelp) {
             throw new ParameterException(last, "no command given");

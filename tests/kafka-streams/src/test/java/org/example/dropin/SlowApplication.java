@@ -176,8 +176,7 @@ public final class SlowApplication {
     }
 
     private static void repeat(Runnable step) {
-        var unused =
-                Executors.newSingleThreadScheduledExecutor().scheduleWithFixedDelay(step, 0, 20, TimeUnit.MILLISECONDS);
+        var _ = Executors.newSingleThreadScheduledExecutor().scheduleWithFixedDelay(step, 0, 20, TimeUnit.MILLISECONDS);
     }
 
     private void observeFirstCommit(KafkaStreams streams) {

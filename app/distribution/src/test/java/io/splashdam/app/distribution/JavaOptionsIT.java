@@ -47,7 +47,7 @@ class JavaOptionsIT {
     @Test
     void aFailedArchiveIsTriedAgainAfterAnHour() throws Exception {
         launch("false", "topics", "SPLASHDAM_NO_BUILD", "");
-        Path archive = Files.writeString(root.resolve("lib/17.archive"), "");
+        Path archive = Files.writeString(root.resolve("lib/25.archive"), "");
         Files.setLastModifiedTime(archive, FileTime.from(Instant.now().minusSeconds(7_200)));
 
         assertThat(launchAgain("topics", "SPLASHDAM_NO_BUILD", "")).contains("could not prepare faster starts");
@@ -60,8 +60,8 @@ class JavaOptionsIT {
         Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
         Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\n" + asJava + " \"$@\"\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
-        Files.writeString(root.resolve("release"), "JAVA_VERSION=\"17\"\n");
-        Files.writeString(Files.createDirectory(root.resolve("lib")).resolve("17.archive"), "classes");
+        Files.writeString(root.resolve("release"), "JAVA_VERSION=\"25\"\n");
+        Files.writeString(Files.createDirectory(root.resolve("lib")).resolve("25.archive"), "classes");
         return launchAgain(command, variable, options);
     }
 

@@ -153,7 +153,7 @@ public final class Columns {
     }
 
     private static boolean isInferred(List<FieldType> types) {
-        return types.size() > 1 && types.get(types.size() - 1).kind() == Kind.JSON;
+        return types.size() > 1 && types.getLast().kind() == Kind.JSON;
     }
 
     /** A column that has had only nulls is text, which can hold every later value. */

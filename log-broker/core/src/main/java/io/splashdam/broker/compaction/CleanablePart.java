@@ -43,7 +43,7 @@ public record CleanablePart(long from, long to, long cleanBytes, long dirtyBytes
             return new CleanablePart(limit, limit, 0, 0, false);
         }
         long from = Math.max(cleanedTo, rolled.get(0).baseOffset());
-        long to = Math.min(limit, rolled.get(rolled.size() - 1).nextOffset());
+        long to = Math.min(limit, rolled.getLast().nextOffset());
         to = Math.max(from, Math.min(to, firstWithinMinLag(rolled, from, rules, nowMs)));
         long cleanBytes = 0;
         long dirtyBytes = 0;

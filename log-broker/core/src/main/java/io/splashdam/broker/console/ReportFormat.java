@@ -92,23 +92,20 @@ public final class ReportFormat {
     }
 
     private static void write(Object value, DataOutputStream out) throws IOException {
-        if (value instanceof String text) {
-            out.writeUTF(truncated(text));
-        } else if (value instanceof Long number) {
-            out.writeLong(number);
-        } else if (value instanceof Integer number) {
-            out.writeInt(number);
-        } else if (value instanceof Boolean isOn) {
-            out.writeBoolean(isOn);
-        } else if (value instanceof Enum<?> constant) {
-            out.writeByte(constant.ordinal());
-        } else {
-            List<?> parts = parts(value);
-            if (!(value instanceof Record)) {
-                out.writeInt(value instanceof Map<?, ?> map ? map.size() : parts.size());
-            }
-            for (Object part : parts) {
-                write(part, out);
+        switch (value) {
+            case String text -> out.writeUTF(truncated(text));
+            case Long number -> out.writeLong(number);
+            case Integer number -> out.writeInt(number);
+            case Boolean isOn -> out.writeBoolean(isOn);
+            case Enum<?> constant -> out.writeByte(constant.ordinal());
+            default -> {
+                List<?> parts = parts(value);
+                if (!(value instanceof Record)) {
+                    out.writeInt(value instanceof Map<?, ?> map ? map.size() : parts.size());
+                }
+                for (Object part : parts) {
+                    write(part, out);
+                }
             }
         }
     }

@@ -211,7 +211,7 @@ public final class ClusterClient implements GroupOffsets, AutoCloseable {
     private <T> void attempt(
             String target, Supplier<CompletableFuture<T>> request, long deadlineMs, CompletableFuture<T> result) {
         try {
-            var unused = request.get().whenComplete((response, failure) -> {
+            var _ = request.get().whenComplete((response, failure) -> {
                 if (failure == null) {
                     result.complete(response);
                 } else if (!isRetriable(causeOf(failure))) {

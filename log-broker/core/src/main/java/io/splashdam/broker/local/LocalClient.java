@@ -242,7 +242,7 @@ public final class LocalClient implements TopicAdmin {
      */
     public void append(String topic, int partition, ByteBuffer batches, AppendCallback reply) {
         if (cluster != null) {
-            var unused = appendAsync(topic, partition, batches).whenComplete((offset, failure) -> {
+            var _ = appendAsync(topic, partition, batches).whenComplete((offset, failure) -> {
                 if (failure == null) {
                     reply.onAppended(offset, -1);
                 } else {

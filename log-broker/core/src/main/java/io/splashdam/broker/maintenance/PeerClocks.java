@@ -48,7 +48,7 @@ public final class PeerClocks {
                 .toList();
         originsMs.keySet().retainAll(asked);
         for (int id : asked) {
-            var unused = peers.wallClockOf(id).thenAccept(timeMs -> onAnswer(id, timeMs));
+            var _ = peers.wallClockOf(id).thenAccept(timeMs -> onAnswer(id, timeMs));
         }
     }
 

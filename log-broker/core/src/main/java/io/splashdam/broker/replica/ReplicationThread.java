@@ -23,7 +23,7 @@ public final class ReplicationThread implements Scheduler, Supervised {
 
     @Override
     public void schedule(long delayMs, Runnable task) {
-        var unused = executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+        var _ = executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -126,7 +126,7 @@ final class UncleanRecovery {
         }
         Map<TopicIdPartition, Integer> leaderEpochs = new HashMap<>();
         asked.forEach((id, attempt) -> leaderEpochs.put(id, attempt.replica.leaderEpoch()));
-        var unused = peers.logsOf(broker, leaderEpochs)
+        var _ = peers.logsOf(broker, leaderEpochs)
                 .thenAccept(logs -> logs.forEach((id, found) ->
                         Objects.requireNonNull(asked.get(id)).responses.put(broker, new Response(brokerEpoch, found))))
                 .whenComplete((done, failure) -> askedBrokers.remove(broker));

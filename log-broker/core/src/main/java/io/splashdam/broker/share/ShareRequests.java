@@ -63,7 +63,7 @@ final class ShareRequests {
             sessions.update(session, fetch);
         }
 
-        var unused = stored.thenCompose(done -> fetch(session, request, arrivalMs))
+        var _ = stored.thenCompose(done -> fetch(session, request, arrivalMs))
                 .thenAccept(
                         deliveries -> response.complete(new ShareResponse(ErrorCode.NONE, acknowledged, deliveries)))
                 .exceptionally(unexpected -> {
@@ -88,7 +88,7 @@ final class ShareRequests {
         if (fetch == null || session.isClosed() || !fetch.mayAcquire()) {
             if (request.sessionEpoch() == ShareRequest.OPEN) {
                 // As in Kafka, only the first response lists the partitions with which a session is opened.
-                var unused = session.report(List.of());
+                var _ = session.report(List.of());
             }
             return CompletableFuture.completedFuture(List.of());
         }

@@ -210,7 +210,7 @@ final class StateStorage {
 
     private <R> void call(CompletionStage<R> request, Consumer<R> onResponse) {
         isBusy = true;
-        var unused = request.thenAccept(response -> context.thread().execute(() -> {
+        var _ = request.thenAccept(response -> context.thread().execute(() -> {
             if (!isClosed) {
                 isBusy = false;
                 onResponse.accept(response);

@@ -80,20 +80,20 @@ final class WatchedThread {
     /** The owner of the lock may be slow but sound. If it is stuck, it is reported itself. */
     private boolean waitsForLockOf(LongPredicate isSupervised) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        ThreadInfo own = threads.getThreadInfo(thread.getId());
+        ThreadInfo own = threads.getThreadInfo(thread.threadId());
         if (own == null || !isSupervised.test(own.getLockOwnerId())) {
             return false;
         }
         ThreadInfo owner = threads.getThreadInfo(own.getLockOwnerId());
         // The search for deadlocks stops all threads briefly.
         long[] deadlocked = owner != null && owner.getLockOwnerId() != -1 ? threads.findDeadlockedThreads() : null;
-        return deadlocked == null || Arrays.stream(deadlocked).noneMatch(id -> id == thread.getId());
+        return deadlocked == null || Arrays.stream(deadlocked).noneMatch(id -> id == thread.threadId());
     }
 
     /** Without a measurement, a thread that stays in one step counts as blocked. */
     private long cpuNs() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        return threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.getId()) : 0;
+        return threads.isThreadCpuTimeSupported() ? threads.getThreadCpuTime(thread.threadId()) : 0;
     }
 
     /** At most one wake-up waits in the queue of a stuck thread. */
@@ -150,6 +150,6 @@ final class WatchedThread {
     }
 
     long threadId() {
-        return thread.getId();
+        return thread.threadId();
     }
 }

@@ -156,7 +156,7 @@ class ShareRequestsTest {
     @Test
     void theFirstStartOffsetIsStoredBeforeARecordIsDelivered() {
         append(3);
-        var unused = persister.initialize(key, 1, ShareState.UNKNOWN, Owner.NONE);
+        var _ = persister.initialize(key, 1, ShareState.UNKNOWN, Owner.NONE);
         persister.holdsWrites = true;
 
         var fetch = new Member().fetch(5);
@@ -236,7 +236,7 @@ class ShareRequestsTest {
         hung.fetch(2);
         hung.acknowledge(0, 1, ACCEPT);
 
-        var unused = persister.initialize(key, 2, 0, Owner.NONE);
+        var _ = persister.initialize(key, 2, 0, Owner.NONE);
 
         assertThat(received(new Member().fetch(5))).isEqualTo("0-1 x1");
     }
@@ -247,7 +247,7 @@ class ShareRequestsTest {
         Member hung = new Member();
         hung.fetch(1);
 
-        var unused = persister.initialize(key, 2, 4, Owner.NONE);
+        var _ = persister.initialize(key, 2, 4, Owner.NONE);
 
         assertThat(received(new Member().fetch(5))).isEqualTo("4 x1");
     }
@@ -462,7 +462,7 @@ class ShareRequestsTest {
         private CompletableFuture<ShareResponse> send(
                 Map<SharePartitionKey, List<Acknowledgement>> acknowledgements, ShareRequest.Fetch fetch) {
             var response = new CompletableFuture<ShareResponse>();
-            var unused = response.thenAccept(sent ->
+            var _ = response.thenAccept(sent ->
                     sent.deliveries().forEach(delivery -> delivery.records().release()));
             requests.handle(new ShareRequest(client, key.groupId(), id, epoch++, acknowledgements, fetch), response);
             thread.advance(0);

@@ -64,7 +64,7 @@ class SupervisorTest {
         var second = new ReentrantLock();
         var bothLocked = new CyclicBarrier(2);
         List<SupervisedExecutor> threads = List.of(thread("a"), thread("b"));
-        var unused = List.of(
+        var _ = List.of(
                 threads.get(0).submit(() -> lockBoth(first, bothLocked, second)),
                 threads.get(1).submit(() -> lockBoth(second, bothLocked, first)));
 
@@ -94,7 +94,7 @@ class SupervisorTest {
             throw new IllegalStateException("expected by the test");
         };
         thread("once").execute(failing);
-        var unused = thread("timer").scheduleWithFixedDelay(failing, 0, 1, TimeUnit.SECONDS);
+        var _ = thread("timer").scheduleWithFixedDelay(failing, 0, 1, TimeUnit.SECONDS);
         awaitTroubles("timer has died of java.lang.IllegalStateException");
     }
 

@@ -25,7 +25,7 @@ public final class TaskThread implements Supervised, AutoCloseable {
 
     /** Runs a task after a delay. */
     public void after(long delayMs, Runnable task) {
-        var unused = executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+        var _ = executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
     }
 
     /** Runs a task now, and then repeatedly, also if it throws. */
@@ -43,7 +43,7 @@ public final class TaskThread implements Supervised, AutoCloseable {
 
     /** Passes the result or the failure of a future to an action on this thread. */
     public <T> void whenComplete(CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> action) {
-        var unused = future.whenComplete((result, failure) -> execute(() -> action.accept(result, failure)));
+        var _ = future.whenComplete((result, failure) -> execute(() -> action.accept(result, failure)));
     }
 
     @Override

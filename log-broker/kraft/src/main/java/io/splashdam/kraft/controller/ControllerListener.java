@@ -131,7 +131,7 @@ public final class ControllerListener implements FrameHandler {
                 ? CompletableFuture.failedFuture(
                         ControllerApis.notStarted(request.header().apiKey()))
                 : controller.handle(request);
-        var unused = response.exceptionally(request::errorResponse)
+        var _ = response.exceptionally(request::errorResponse)
                 .thenAccept(body -> send(pending, ResponseBytes.of(request.header(), body)))
                 .whenComplete((sent, failure) -> {
                     if (failure != null) {

@@ -139,18 +139,17 @@ public final class Discovery {
     }
 
     private void take(Formation.Step step) throws IOException {
-        if (step instanceof Formation.Refuse refuse) {
-            throw new JoinRefusedException(refuse.reason());
-        } else if (step instanceof Formation.Wait wait) {
-            waiting.pause(wait.reason());
-        } else if (step instanceof Formation.Store store) {
-            NodeIdentity stored = directory.identity();
-            directory.store(
-                    stored.isMember()
-                            ? stored.withControllers(withConfiguredVoters(stored.controllers()))
-                            : store.identity());
-        } else {
-            join(admittedBy(otherVoters().values()), config.voters());
+        switch (step) {
+            case Formation.Refuse refuse -> throw new JoinRefusedException(refuse.reason());
+            case Formation.Wait wait -> waiting.pause(wait.reason());
+            case Formation.Store store -> {
+                NodeIdentity stored = directory.identity();
+                directory.store(
+                        stored.isMember()
+                                ? stored.withControllers(withConfiguredVoters(stored.controllers()))
+                                : store.identity());
+            }
+            case Formation.Join _ -> join(admittedBy(otherVoters().values()), config.voters());
         }
     }
 

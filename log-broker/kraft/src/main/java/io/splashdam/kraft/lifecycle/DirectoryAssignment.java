@@ -81,13 +81,13 @@ public final class DirectoryAssignment implements AutoCloseable {
         if (!batch.isEmpty() && !isClosed) {
             var request =
                     request(broker.id(), broker.epoch(), broker.directories().get(0), batch);
-            var unused = channel.send(new AssignReplicasToDirsRequest.Builder(request))
+            var _ = channel.send(new AssignReplicasToDirsRequest.Builder(request))
                     .whenComplete((response, failure) -> onResponse(response, batch, image));
             return;
         }
         caughtUp.complete(null);
         if (!pending.isEmpty() && !isClosed) {
-            var unused = images.when(next -> !assignable(next).isEmpty()).thenAccept(this::assignNext);
+            var _ = images.when(next -> !assignable(next).isEmpty()).thenAccept(this::assignNext);
         }
     }
 

@@ -74,7 +74,7 @@ public final class LeaderWatch implements NetworkChannel {
         LeaderAndEpoch leader = voter.leaderAndEpoch();
         if (leader.isLeader(node.id())) {
             notBeforeMs = time.hiResClockMs() + intervalMs;
-            var unused = voter.handle(new RaftRequest.Inbound(
+            var _ = voter.handle(new RaftRequest.Inbound(
                     listenerName(),
                     0,
                     ApiKeys.END_QUORUM_EPOCH.latestVersion(),

@@ -229,7 +229,7 @@ public final class RaftNode {
         Thread thread = progress.newThread(THREADS + "io", true, this::poll);
         thread.start();
         components.onClose(() -> {
-            var unused = client.shutdown(isMajorityStopped(true) ? 0 : RESIGN_TIMEOUT_MS);
+            var _ = client.shutdown(isMajorityStopped(true) ? 0 : RESIGN_TIMEOUT_MS);
             thread.join();
         });
     }
@@ -240,7 +240,7 @@ public final class RaftNode {
                 pollRound();
             }
         } catch (RuntimeException | Error e) {
-            var unused = faults.handleFault("the metadata log cannot be replicated", e);
+            var _ = faults.handleFault("the metadata log cannot be replicated", e);
         }
     }
 

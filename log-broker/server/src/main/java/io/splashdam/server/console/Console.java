@@ -107,7 +107,7 @@ public final class Console implements ConsoleFactory {
             connections.add(channel);
             HttpClients.Connection client =
                     clients.open(((InetSocketAddress) channel.remoteAddress()).getAddress(), channel::close);
-            var unused = channel.closeFuture().addListener(closed -> client.onClosed());
+            var _ = channel.closeFuture().addListener(closed -> client.onClosed());
             HttpDecoderConfig limits = new HttpDecoderConfig()
                     .setMaxInitialLineLength(MAX_LINE_BYTES)
                     .setMaxHeaderSize(MAX_HEADER_BYTES);

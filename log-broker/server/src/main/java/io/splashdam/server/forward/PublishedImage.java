@@ -50,7 +50,7 @@ final class PublishedImage {
         waiting.put(result, condition);
         check(result, condition);
         if (!result.isDone()) {
-            var unused = deadline.thenRun(() -> check(result, image -> true));
+            var _ = deadline.thenRun(() -> check(result, image -> true));
         }
         return result;
     }

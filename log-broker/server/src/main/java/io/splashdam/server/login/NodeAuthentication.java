@@ -82,7 +82,7 @@ public final class NodeAuthentication implements Authentication {
         users = new Users(verifiers, random);
         if (settings().isEnabled()) {
             int intervalMs = settings().reloadIntervalMs();
-            var unused = background.scheduleWithFixedDelay(this::reload, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
+            var _ = background.scheduleWithFixedDelay(this::reload, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
             config.addListener(changed -> background.execute(this::reload));
             config.addCheck(this::check);
         }

@@ -163,7 +163,7 @@ final class SaslSession {
     private void evaluate(String message, Reply reply) {
         connection.pause();
         String used = mechanism;
-        var unused = Objects.requireNonNull(exchange)
+        var _ = Objects.requireNonNull(exchange)
                 .evaluate(message)
                 .thenAcceptAsync(
                         step -> {
@@ -223,8 +223,7 @@ final class SaslSession {
 
     private void fail(ServerExchange.Rejected rejected, Reply reply, ApiMessage response) {
         context.audit().failed(connection, mechanism, rejected.user(), rejected.reason());
-        var unused =
-                connection.schedule(() -> reply.send(response), context.config().failureDelayMs());
+        var _ = connection.schedule(() -> reply.send(response), context.config().failureDelayMs());
         end();
     }
 

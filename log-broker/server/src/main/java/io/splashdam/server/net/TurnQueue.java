@@ -50,7 +50,7 @@ final class TurnQueue {
             outsideCount--;
             next.run();
         };
-        var unused = loop.schedule(end, delayMs, TimeUnit.MILLISECONDS);
+        var _ = loop.schedule(end, delayMs, TimeUnit.MILLISECONDS);
     }
 
     void charge(long workNs) {
@@ -80,8 +80,7 @@ final class TurnQueue {
         if (!isNextTurnScheduled && !loop.isShuttingDown()) {
             isNextTurnScheduled = true;
             // Unlike a task that is executed, a scheduled one does not run before the next poll.
-            var unused =
-                    loop.schedule(() -> rest(usedNs < LONG_TURN_NS ? 0 : CHECKS_PER_REST), 0, TimeUnit.NANOSECONDS);
+            var _ = loop.schedule(() -> rest(usedNs < LONG_TURN_NS ? 0 : CHECKS_PER_REST), 0, TimeUnit.NANOSECONDS);
         }
     }
 
@@ -91,7 +90,7 @@ final class TurnQueue {
             return;
         }
         long before = workCount[0];
-        var unused = loop.schedule(
+        var _ = loop.schedule(
                 () -> rest(workCount[0] == before ? 0 : checksLeft - 1),
                 Math.min(usedNs, MAX_REST_NS) / CHECKS_PER_REST,
                 TimeUnit.NANOSECONDS);

@@ -107,10 +107,10 @@ final class FetchConnection implements LeaderConnection {
     }
 
     private void add(List<FetchRequestData.FetchTopic> topics, Key key, Position position) {
-        if (topics.isEmpty() || !topics.get(topics.size() - 1).topicId().equals(key.topicId())) {
+        if (topics.isEmpty() || !topics.getLast().topicId().equals(key.topicId())) {
             topics.add(new FetchRequestData.FetchTopic().setTopicId(key.topicId()));
         }
-        topics.get(topics.size() - 1)
+        topics.getLast()
                 .partitions()
                 .add(new FetchRequestData.FetchPartition()
                         .setPartition(key.partition())

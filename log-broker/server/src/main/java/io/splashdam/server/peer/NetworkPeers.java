@@ -122,7 +122,7 @@ public final class NetworkPeers implements Peers, Supervised {
     @Override
     public void ping(int brokerId) {
         var request = new FetchRequestData().setReplicaState(new FetchRequestData.ReplicaState().setReplicaId(nodeId));
-        var unused = send(brokerId, request, FetchConnection.FETCH_VERSION);
+        var _ = send(brokerId, request, FetchConnection.FETCH_VERSION);
     }
 
     @Override

@@ -51,7 +51,7 @@ final class SigningKeys {
                     url.toString(),
                     "no keys can be read (" + reason(e) + "); check the URL and the identity provider");
         }
-        var unused = background.scheduleWithFixedDelay(
+        var _ = background.scheduleWithFixedDelay(
                 this::refresh, config.refreshMs(), config.refreshMs(), TimeUnit.MILLISECONDS);
     }
 

@@ -66,14 +66,14 @@ public final class Verifiers {
 
     private void rejectOne() {
         List<Verification> longest = Collections.max(waiting.values(), Comparator.comparingInt(List::size));
-        Verification last = longest.remove(longest.size() - 1);
+        Verification last = longest.removeLast();
         waiting.values().removeIf(List::isEmpty);
         last.result().completeExceptionally(new RejectedExecutionException("too many logins are waiting"));
     }
 
     private void runNext() {
         Verification next = takeNext();
-        var unused = next.result().completeAsync(next.work(), Runnable::run);
+        var _ = next.result().completeAsync(next.work(), Runnable::run);
     }
 
     private synchronized Verification takeNext() {

@@ -66,9 +66,7 @@ final class Pem {
     private static PKCS8EncodedKeySpec decrypt(byte[] encoded, char[] password)
             throws GeneralSecurityException, IOException {
         var key = new EncryptedPrivateKeyInfo(encoded);
-        // For PBES2, JDK 17 names the algorithm only in the parameters.
-        String algorithm =
-                key.getAlgName().equals("PBES2") ? key.getAlgParameters().toString() : key.getAlgName();
+        String algorithm = key.getAlgName();
         Cipher cipher = Cipher.getInstance(algorithm);
         cipher.init(
                 Cipher.DECRYPT_MODE,

@@ -24,7 +24,7 @@ class TlsReplyLimitTest {
 
     private void write(int records, int bytes) {
         for (int i = 0; i < records; i++) {
-            var unused = channel.write(Unpooled.wrappedBuffer(new byte[bytes]));
+            var _ = channel.write(Unpooled.wrappedBuffer(new byte[bytes]));
         }
     }
 }

@@ -196,9 +196,9 @@ class MalformedFrameIT {
     /** The first use of a code path loads and links classes, so a result above the limit is measured again. */
     private static DecodedRequest decode(ByteBuf frame, boolean mayRepeat) {
         long limit = (long) ALLOCATED_PER_BYTE * frame.readableBytes() + ALLOCATED_ANYWAY;
-        long before = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
+        long before = THREADS.getThreadAllocatedBytes(Thread.currentThread().threadId());
         DecodedRequest decodedRequest = DECODER.decode(frame.duplicate());
-        long allocated = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+        long allocated = THREADS.getThreadAllocatedBytes(Thread.currentThread().threadId()) - before;
         if (allocated >= limit && mayRepeat) {
             return decode(frame, false);
         }

@@ -112,7 +112,7 @@ final class HandWrittenLoop {
     /** Adds a record to a session. Timestamps only grow here, so only the last session of a key can be extended. */
     private void session(String key, long timestampMs) {
         List<long[]> known = sessions.computeIfAbsent(key, any -> new ArrayList<>());
-        long[] last = known.isEmpty() ? null : known.get(known.size() - 1);
+        long[] last = known.isEmpty() ? null : known.getLast();
         if (last == null || timestampMs - last[0] > GAP_MS) {
             known.add(new long[] {timestampMs, 1});
         } else {

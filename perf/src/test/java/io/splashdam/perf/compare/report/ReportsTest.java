@@ -37,7 +37,7 @@ class ReportsTest {
                     2,
                     1,
                     10_000_000,
-                    new Machine("a processor", 2, 1L << 33, "Linux", "tmpfs", "Java 17")),
+                    new Machine("a processor", 2, 1L << 33, "Linux", "tmpfs", "Java 25")),
             true,
             300,
             0.5,

@@ -70,7 +70,7 @@ public final class BenchmarkDriver {
         }
         frontier = new Frontier(sandbox.generators(), TopicReader.allOf(instance), instance.logClient());
         // The first report loads classes, which would delay the measurement of latencies.
-        var unused = usage();
+        var _ = usage();
     }
 
     /** Lets the records of one second pass first, because the first ones load classes, and open stores and targets. */

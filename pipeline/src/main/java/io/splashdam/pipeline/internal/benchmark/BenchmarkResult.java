@@ -25,7 +25,7 @@ public record BenchmarkResult(
     static BenchmarkResult of(String pipeline, List<Trial> trials, List<String> notes, PipelineSummary totals) {
         List<Trial> sorted =
                 trials.stream().sorted(Comparator.comparingDouble(Trial::rate)).toList();
-        Trial highest = sorted.get(sorted.size() - 1);
+        Trial highest = sorted.getLast();
         String limit = highest.steady() ? "" : highest.longestBacklog();
         BusyStep busiest = highest.busySteps().stream()
                 .filter(step -> limit.isEmpty() || step.part().equals(limit))
@@ -37,6 +37,6 @@ public record BenchmarkResult(
 
     /** Returns the trial with the highest rate. */
     public Trial highest() {
-        return trials.get(trials.size() - 1);
+        return trials.getLast();
     }
 }

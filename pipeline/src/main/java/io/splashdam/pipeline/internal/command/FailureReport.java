@@ -69,7 +69,7 @@ public final class FailureReport {
                 return own;
             }
         }
-        Throwable root = causes.get(causes.size() - 1);
+        Throwable root = causes.getLast();
         return isDefect(root) ? aboveCommand(root).toList() : List.of();
     }
 

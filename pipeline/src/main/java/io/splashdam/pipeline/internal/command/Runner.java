@@ -120,7 +120,7 @@ final class Runner {
     private boolean run(Goal goal, RunReport report, Consumer<PipelineRun> beforeStart) {
         try (var stop = new StopRequest(definition)) {
             // A source without an end is refused before the broker is opened.
-            var unused = goal == Goal.SERVICE ? null : definition.graph().once();
+            var _ = goal == Goal.SERVICE ? null : definition.graph().once();
             try (var log = OpenedLog.of(definition.settings(), false)) {
                 return new Launch(log, stop, report).runTo(goal, beforeStart);
             }
@@ -251,7 +251,7 @@ final class Runner {
             isOpen = true;
             report.onOpen("running application.id=" + definition.id() + " " + where + addresses + " ms="
                     + (System.nanoTime() - beginNs) / 1_000_000);
-            var unused = ticker.scheduleWithFixedDelay(this::showProgress, 1, 1, TimeUnit.SECONDS);
+            var _ = ticker.scheduleWithFixedDelay(this::showProgress, 1, 1, TimeUnit.SECONDS);
         }
 
         private void showProgress() {

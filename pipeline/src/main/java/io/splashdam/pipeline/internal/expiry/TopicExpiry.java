@@ -87,7 +87,7 @@ public final class TopicExpiry implements AutoCloseable {
                 warn(retentionsMs.keySet(), e);
             }
         };
-        var unused = executor.scheduleWithFixedDelay(pass, 0, intervalMs, TimeUnit.MILLISECONDS);
+        var _ = executor.scheduleWithFixedDelay(pass, 0, intervalMs, TimeUnit.MILLISECONDS);
     }
 
     private void tryToApply(String topic, long retentionMs) {

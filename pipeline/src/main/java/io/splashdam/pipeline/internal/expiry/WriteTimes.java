@@ -18,7 +18,7 @@ record WriteTimes(String topicId, List<Mark> marks) {
     /** Returns a copy with a mark for the present, if one is due, and without the marks that no longer decide anything. */
     WriteTimes with(Mark present, long retentionMs) {
         List<Mark> next = new ArrayList<>(marks);
-        Mark last = marks.isEmpty() ? null : marks.get(marks.size() - 1);
+        Mark last = marks.isEmpty() ? null : marks.getLast();
         if (last == null
                 || (present.timeMs - last.timeMs >= retentionMs / MARKS_PER_RETENTION
                         && !present.endOffsets.equals(last.endOffsets))) {

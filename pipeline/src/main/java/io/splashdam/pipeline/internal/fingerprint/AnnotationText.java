@@ -24,20 +24,19 @@ final class AnnotationText {
     }
 
     private static String value(@Nullable Object value, ReachedCode code) {
-        if (value instanceof AnnotationNode annotation) {
-            return "@" + code.descriptor(annotation.desc) + value(annotation.values, code);
-        } else if (value instanceof List<?> values) {
-            StringBuilder text = new StringBuilder("(");
-            for (Object each : values) {
-                text.append(value(each, code)).append(',');
+        return switch (value) {
+            case AnnotationNode annotation -> "@" + code.descriptor(annotation.desc) + value(annotation.values, code);
+            case List<?> values -> {
+                StringBuilder text = new StringBuilder("(");
+                for (Object each : values) {
+                    text.append(value(each, code)).append(',');
+                }
+                yield text.append(')').toString();
             }
-            return text.append(')').toString();
-        } else if (value instanceof String[] enumConstant) {
-            return enumConstant[1];
-        } else if (value instanceof Type type) {
-            return code.descriptor(type.getDescriptor());
-        }
-        return value == null ? "" : PlainValues.quoted(value);
+            case String[] enumConstant -> enumConstant[1];
+            case Type type -> code.descriptor(type.getDescriptor());
+            case null, default -> value == null ? "" : PlainValues.quoted(value);
+        };
     }
 
     /** Returns true if one of some annotations belongs to Jackson. */

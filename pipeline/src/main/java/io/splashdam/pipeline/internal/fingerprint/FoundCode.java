@@ -70,7 +70,7 @@ final class FoundCode {
     void addTo(ReachedCode code, UserClasses classes) {
         code.complete();
         for (String type : types) {
-            var unused = code.type(type);
+            var _ = code.type(type);
         }
         code.complete();
         for (Map.Entry<String, Map<String, Set<Class<?>>>> entry : lambdas.entrySet()) {

@@ -119,24 +119,17 @@ final class InstructionText {
     }
 
     private String operands(AbstractInsnNode step) {
-        if (step instanceof VarInsnNode local) {
-            return variable(local.var);
-        } else if (step instanceof IincInsnNode increment) {
-            return variable(increment.var) + "+" + increment.incr;
-        } else if (step instanceof IntInsnNode push) {
-            return String.valueOf(push.operand);
-        } else if (step instanceof LdcInsnNode load) {
-            return constant(load.cst);
-        } else if (step instanceof TypeInsnNode use) {
-            return code.type(use.desc);
-        } else if (step instanceof MultiANewArrayInsnNode array) {
-            return code.descriptor(array.desc) + array.dims;
-        } else if (step instanceof FieldInsnNode field) {
-            return code.access(body, field, method.name.equals("<init>"));
-        } else if (step instanceof InvokeDynamicInsnNode call) {
-            return dynamicCall(call);
-        }
-        return jumps(step);
+        return switch (step) {
+            case VarInsnNode local -> variable(local.var);
+            case IincInsnNode increment -> variable(increment.var) + "+" + increment.incr;
+            case IntInsnNode push -> String.valueOf(push.operand);
+            case LdcInsnNode load -> constant(load.cst);
+            case TypeInsnNode use -> code.type(use.desc);
+            case MultiANewArrayInsnNode array -> code.descriptor(array.desc) + array.dims;
+            case FieldInsnNode field -> code.access(body, field, method.name.equals("<init>"));
+            case InvokeDynamicInsnNode call -> dynamicCall(call);
+            default -> jumps(step);
+        };
     }
 
     /** Numbers the variables in the order of their use, because other statements of the method also take slots. */
@@ -180,18 +173,18 @@ final class InstructionText {
     }
 
     private String constant(Object value) {
-        if (value instanceof Type type) {
-            return code.descriptor(type.getDescriptor());
-        } else if (value instanceof Handle handle) {
-            return handle(handle);
-        } else if (value instanceof ConstantDynamic dynamic) {
-            StringBuilder parts = new StringBuilder(dynamic.getName());
-            for (int i = 0; i < dynamic.getBootstrapMethodArgumentCount(); i++) {
-                parts.append(',').append(constant(dynamic.getBootstrapMethodArgument(i)));
+        return switch (value) {
+            case Type type -> code.descriptor(type.getDescriptor());
+            case Handle handle -> handle(handle);
+            case ConstantDynamic dynamic -> {
+                StringBuilder parts = new StringBuilder(dynamic.getName());
+                for (int i = 0; i < dynamic.getBootstrapMethodArgumentCount(); i++) {
+                    parts.append(',').append(constant(dynamic.getBootstrapMethodArgument(i)));
+                }
+                yield parts.toString();
             }
-            return parts.toString();
-        }
-        return PlainValues.quoted(value);
+            default -> PlainValues.quoted(value);
+        };
     }
 
     private String handle(Handle handle) {
@@ -201,7 +194,7 @@ final class InstructionText {
         }
         if (handle.getTag() == Opcodes.H_NEWINVOKESPECIAL) {
             // Like the instruction NEW, this creates an object whose methods others call through its interfaces.
-            var unused = code.type(handle.getOwner());
+            var _ = code.type(handle.getOwner());
         }
         return code.call(code.newFunction(), handle.getOwner(), handle.getName(), handle.getDesc());
     }

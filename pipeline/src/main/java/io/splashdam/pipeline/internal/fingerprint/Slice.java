@@ -95,7 +95,7 @@ final class Slice {
     private boolean hasSelected(int from, int to) {
         for (Statement statement : selected) {
             List<AbstractInsnNode> steps = statement.steps;
-            if (index(steps.get(0)) < to && index(steps.get(steps.size() - 1)) > from) {
+            if (index(steps.get(0)) < to && index(steps.getLast()) > from) {
                 return true;
             }
         }

@@ -53,7 +53,7 @@ final class Statement {
                 if (frame.stack != null && frame.stack.isEmpty()) {
                     statements.add(new Statement());
                 }
-                statements.get(statements.size() - 1).add(labels, step, line);
+                statements.getLast().add(labels, step, line);
                 labels.clear();
             }
             step.accept(frame);
@@ -98,7 +98,7 @@ final class Statement {
 
     /** Returns true if it is a call or an assignment that may change an object, and does not use Splashdam. */
     boolean mayConfigure() {
-        AbstractInsnNode last = steps.get(steps.size() - 1);
+        AbstractInsnNode last = steps.getLast();
         int opcode = last.getOpcode();
         boolean hasEffect = last instanceof MethodInsnNode
                 || opcode == Opcodes.POP

@@ -175,7 +175,7 @@ final class UserClasses {
         try (InputStream in = Objects.requireNonNull(loader.getResourceAsStream(name + ".class"))) {
             byte[] bytes = in.readAllBytes();
             // ASM refuses versions that it does not know, although their format rarely differs.
-            ByteBuffer.wrap(bytes).putShort(MAJOR_VERSION_POSITION, (short) Opcodes.V17);
+            ByteBuffer.wrap(bytes).putShort(MAJOR_VERSION_POSITION, (short) Opcodes.V25);
             ClassNode node = new ClassNode();
             new ClassReader(bytes).accept(node, ClassReader.EXPAND_FRAMES);
             return node;

@@ -79,7 +79,7 @@ public final class PipelineConnectors {
                     throw new IllegalArgumentException(prefix + e.getMessage(), e);
                 }
                 // The worker replaces the variables itself, but would pass on the placeholder of one that is not set.
-                var unused = new ConnectorProperties(prefix, keys).withPrefix("");
+                var _ = new ConnectorProperties(prefix, keys).withPrefix("");
             }
         });
         return all;

@@ -259,7 +259,7 @@ public record PipelineSettings(
             return broker.getOrDefault("console.listener", isPortNeeded ? "off" : "auto");
         }
         try {
-            var unused = ConsoleConfig.OF_APPLICATIONS.withListener(given);
+            var _ = ConsoleConfig.OF_APPLICATIONS.withListener(given);
             return given;
         } catch (ConfigException e) {
             throw usage(Remedy.flagOrJava("--console ", "console=") + given + ": expected auto, off or HOST:PORT");

@@ -60,7 +60,7 @@ public final class PipelineRecords {
     /** Creates the topic unless it exists. */
     public void create() {
         // This refuses the topics of an earlier format.
-        var unused = exists();
+        var _ = exists();
         logClient.createTopicIfAbsent(topic, PARTITION_COUNT, Map.of("cleanup.policy", "compact"));
         exists = true;
     }

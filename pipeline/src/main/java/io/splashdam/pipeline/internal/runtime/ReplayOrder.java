@@ -348,7 +348,7 @@ final class ReplayOrder {
     private List<Long> lastStarts(Input input) {
         List<Boundary> all = boundariesOf(input);
         return IntStream.range(0, input.isDerived() ? 1 : logClient.partitionCount(input.topic()))
-                .mapToObj(number -> all.isEmpty() ? 0 : all.get(all.size() - 1).start(number))
+                .mapToObj(number -> all.isEmpty() ? 0 : all.getLast().start(number))
                 .toList();
     }
 

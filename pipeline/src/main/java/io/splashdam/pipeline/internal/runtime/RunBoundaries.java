@@ -210,8 +210,8 @@ public final class RunBoundaries {
         List<Range> ranges = new ArrayList<>();
         for (Boundary boundary : boundaries) {
             long start = boundary.start(partition);
-            while (!ranges.isEmpty() && ranges.get(ranges.size() - 1).start() >= start) {
-                ranges.remove(ranges.size() - 1);
+            while (!ranges.isEmpty() && ranges.getLast().start() >= start) {
+                ranges.removeLast();
             }
             ranges.add(new Range(start, boundary.rule(), boundary.timeMs()));
         }

@@ -30,7 +30,7 @@ public final class RescaleForThreads {
         try {
             if (tasks > 1) {
                 log.info("{} has several threads now, so its state is spread over {} tasks", application, tasks);
-                var unused = new RescaleOperation(tasks, Set.of(application.id()), Set.of(), false)
+                var _ = new RescaleOperation(tasks, Set.of(application.id()), Set.of(), false)
                         .onPipeline(instance, Duration.ZERO, log::info);
             }
             new StoredApplication(instance.logClient(), application.id()).forgetOneThread();

@@ -114,7 +114,7 @@ class MoveIT extends SavedStateFixture {
 
     private String lastValue(String topic) {
         List<String> values = values(topic);
-        return values.get(values.size() - 1);
+        return values.getLast();
     }
 
     @Test

@@ -78,8 +78,8 @@ class SameResultsIT {
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", bootstrap), TEXT.serializer(), ORDER.serializer())) {
             for (Order order : ORDERS) {
-                var unused = producer.send(new ProducerRecord<>("orders", null, order.timeMs(), order.id(), order));
-                unused = producer.send(new ProducerRecord<>("imported", null, importMs, order.id(), order));
+                var _ = producer.send(new ProducerRecord<>("orders", null, order.timeMs(), order.id(), order));
+                var _ = producer.send(new ProducerRecord<>("imported", null, importMs, order.id(), order));
             }
         }
     }

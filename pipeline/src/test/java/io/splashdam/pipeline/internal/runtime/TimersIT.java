@@ -367,7 +367,7 @@ class TimersIT {
         try (var orders = TopicWriter.of(splashdam, "orders", TEXT, TEXT);
                 var payments = TopicWriter.of(splashdam, "payments", TEXT, TEXT)) {
             for (Event event : events) {
-                var unused = (event.topic.equals("orders") ? orders : payments).write(event.key, "v", event.timeMs);
+                var _ = (event.topic.equals("orders") ? orders : payments).write(event.key, "v", event.timeMs);
             }
         }
         written.addAll(events);

@@ -33,7 +33,7 @@ public record SchemaFiles(SchemaType type, List<File> files) {
 
     /** Returns the schema itself. */
     public File root() {
-        return files.get(files.size() - 1);
+        return files.getLast();
     }
 
     /** Returns all files but the schema itself. */

@@ -1,7 +1,6 @@
 package io.splashdam.schemas.format;
 
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -60,10 +59,7 @@ record AvroTime(Temporal origin, ChronoUnit unit, Function<String, Temporal> par
     Long parse(String text) {
         try {
             Temporal time = parser.apply(text);
-            // ChronoUnit.MICROS.between overflows after 292 years on JDK 17.
-            long count = unit.isDateBased()
-                    ? unit.between(origin, time)
-                    : Duration.between(origin, time).dividedBy(unit.getDuration());
+            long count = unit.between(origin, time);
             return origin.plus(count, unit).equals(time) ? count : null;
         } catch (DateTimeException | ArithmeticException e) {
             return null;

@@ -314,9 +314,11 @@ final class JsonSchemaRules {
         boolean isCountFromZero = inwards > 0 && !inclusive.equals("minimum") && limit.signum() == 0;
         return isCountFromZero
                 || written.all(inclusive)
-                        .anyMatch(own -> inwards * own.decimalValue().compareTo(limit) >= (isExclusive ? 1 : 0))
+                        .anyMatch(own ->
+                                inwards * Integer.signum(own.decimalValue().compareTo(limit)) >= (isExclusive ? 1 : 0))
                 || written.all(exclusive)
-                        .anyMatch(own -> inwards * own.decimalValue().compareTo(limit) >= 0);
+                        .anyMatch(own ->
+                                inwards * Integer.signum(own.decimalValue().compareTo(limit)) >= 0);
     }
 
     private List<String> unchanged(List<String> keywords, JsonNode reader, JsonCase written, FieldPath path) {

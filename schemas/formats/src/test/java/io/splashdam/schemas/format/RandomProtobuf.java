@@ -147,7 +147,7 @@ final class RandomProtobuf implements RandomPairsTest.RandomFormat {
     }
 
     private static Object last(List<?> values) {
-        return values.get(values.size() - 1);
+        return values.getLast();
     }
 
     private static Object plain(FieldDescriptor field, Object value) {

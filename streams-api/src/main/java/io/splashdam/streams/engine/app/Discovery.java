@@ -168,8 +168,8 @@ final class Discovery {
                 return summary.unawaited();
             }
             // These two requests fail without the permissions that a wait needs.
-            var unused = logClient.latestCommits(other.id());
-            var unusedToo = other.withPartitions(logClient::partitionCount);
+            var _ = logClient.latestCommits(other.id());
+            var _ = other.withPartitions(logClient::partitionCount);
             return summary;
         } catch (RuntimeException e) {
             if (LogAccessFailure.isTimeout(e)) {

@@ -158,6 +158,6 @@ final class GrowthCheck {
     /** Waits for a request, so that it does not use the log client afterwards. */
     void close() throws InterruptedException {
         requests.shutdownNow();
-        var unused = requests.awaitTermination(1, TimeUnit.SECONDS);
+        var _ = requests.awaitTermination(1, TimeUnit.SECONDS);
     }
 }

@@ -120,7 +120,7 @@ final class Planning {
     /** Finds the names that a start would use, because the topology may have been edited since the last run. */
     private Known pairStores() {
         try {
-            var unused = examine(Map.of());
+            var _ = examine(Map.of());
             return Objects.requireNonNull(known);
         } catch (StartFailure e) {
             // More tasks may be the remedy. Otherwise, the check of the rescaled application fails too.

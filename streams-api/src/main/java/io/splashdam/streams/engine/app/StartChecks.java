@@ -39,7 +39,7 @@ public final class StartChecks {
     /** Checks that each pattern matches a topic. The members of a group can wait for one. */
     static void checkPatterns(ProcessorTopology declared, InstanceContext context, Supplier<Set<String>> topics) {
         if (!context.isInGroup(declared)) {
-            var unused = FoundSources.of(declared, context.applicationId(), null, topics);
+            var _ = FoundSources.of(declared, context.applicationId(), null, topics);
         }
     }
 

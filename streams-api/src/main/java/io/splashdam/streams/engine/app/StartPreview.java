@@ -124,7 +124,7 @@ public final class StartPreview {
         LogClient logClient = context.logClient();
         String id = context.applicationId();
         ProcessorTopology topology = plan().topology();
-        var unused = ResetMarker.generation(logClient, id);
+        var _ = ResetMarker.generation(logClient, id);
         start.changes().verify();
         if (plan().exchange() != ExchangeMode.TOPIC || !logClient.hasOwnPartitioner()) {
             Map<String, Integer> counts = plan().tasks().repartitionPartitionCounts();

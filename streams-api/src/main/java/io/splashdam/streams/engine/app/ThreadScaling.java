@@ -59,7 +59,7 @@ public final class ThreadScaling {
             if (!app.state().isRunningOrRebalancing() || open.size() < 2) {
                 return Optional.empty();
             }
-            removed = open.get(open.size() - 1);
+            removed = open.getLast();
             removed.close();
         }
         if (!removed.awaitEnd(TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime()))) {

@@ -115,7 +115,7 @@ public final class SeparateApplications {
                         + " or has been reset; start it with these settings first, or remove it from " + UPSTREAM);
             }
             // Without the permission for the group, records would wait for ever.
-            var unused = logClient.latestCommits(id);
+            var _ = logClient.latestCommits(id);
             return summary.withPartitions(logClient::partitionCount);
         } catch (LogAccessFailure e) {
             if (LogAccessFailure.isTimeout(e)) {

@@ -97,7 +97,7 @@ final class StoreClasses {
 
     private Map<String, List<String>> reasons(String id, StoreDefinition before, Map<String, StoreDefinition> entries) {
         List<String> versions = versions(before);
-        String lastId = versions.get(versions.size() - 1);
+        String lastId = versions.getLast();
         StoreDefinition earlier = entries.get(id);
         StoreDefinition last = entries.get(lastId);
         return earlier == null || last == null || lastId.equals(id())

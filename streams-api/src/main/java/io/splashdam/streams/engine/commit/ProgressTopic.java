@@ -69,7 +69,7 @@ public final class ProgressTopic {
     /** Returns the commits of a stopped application, with the progress that is in its topic. */
     public static Map<TopicPartition, Commit> readCommits(LogClient logClient, String applicationId) {
         // Waits for the last transactions.
-        var unused = logClient.committedOffsets(applicationId);
+        var _ = logClient.committedOffsets(applicationId);
         return convert(logClient, applicationId, logClient.latestCommits(applicationId), progress -> progress::load);
     }
 

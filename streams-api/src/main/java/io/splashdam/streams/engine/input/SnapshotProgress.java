@@ -98,7 +98,7 @@ final class SnapshotProgress {
         if (reading == null && waits.values().stream().anyMatch(wait -> isDue(wait, nowMs))) {
             Set<Snapshot> asked = Set.copyOf(waits.keySet());
             reading = CompletableFuture.supplyAsync(() -> read(asked), executor);
-            var unused = reading.whenComplete((result, failure) -> wakeup.run());
+            var _ = reading.whenComplete((result, failure) -> wakeup.run());
         }
         return hasAdvanced;
     }

@@ -178,7 +178,7 @@ final class WriterProgress {
         long round = context.beginRound();
         long nowMs = context.nowMs();
         running = CompletableFuture.supplyAsync(() -> read(round, own, merged, nowMs), executor);
-        var unused = running.whenComplete((result, failure) -> wakeup.run());
+        var _ = running.whenComplete((result, failure) -> wakeup.run());
     }
 
     /** Passes the result of a round to the queues, if there is one. */

@@ -300,7 +300,7 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
             offsetsSent = CompletableFuture.runAsync(
                     next.isEmpty() ? open::flush : () -> open.sendOffsetsToTransaction(next, group), committer);
             ended = offsetsSent.thenRunAsync(open::commitTransaction, committer);
-            var unused = ended.whenComplete((done, cause) -> onCompletion.run());
+            var _ = ended.whenComplete((done, cause) -> onCompletion.run());
         }
 
         /** A slow commit counts too, because only {@link #await} finds out whether it can ever end. */

@@ -48,7 +48,7 @@ final class ApplicationFrame {
         }
         Stream<StackTraceElement> candidates = function.isEmpty()
                 ? Stream.of(stack)
-                : function.stream().filter(frame -> origin(frame).equals(origin(function.get(function.size() - 1))));
+                : function.stream().filter(frame -> origin(frame).equals(origin(function.getLast())));
         return candidates.findFirst().map(ApplicationFrame::text).orElse("an unknown place");
     }
 

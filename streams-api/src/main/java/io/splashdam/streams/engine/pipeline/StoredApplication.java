@@ -282,7 +282,7 @@ public record StoredApplication(LogClient logClient, String id) {
 
     /** Throws a {@link StartFailure} if an operation has not finished. */
     public void expectNothingPending() {
-        var unused = hasBeenReset();
+        var _ = hasBeenReset();
     }
 
     /** Records how far the application has come before a reset, so that the rows of its next start follow these events (ADR 224). */

@@ -63,7 +63,7 @@ public final class TopologyOutline {
 
     /** Throws the exception with which an application would refuse these settings. */
     public static void checkSettings(StreamsConfig config) {
-        var unused = new AppSettings(config);
+        var _ = new AppSettings(config);
     }
 
     /**

@@ -33,7 +33,7 @@ final class BackgroundRequests implements Executor {
     void close() {
         threads.shutdownNow();
         try {
-            var unused = threads.awaitTermination(MAX_ROUND_END_MS, TimeUnit.MILLISECONDS);
+            var _ = threads.awaitTermination(MAX_ROUND_END_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

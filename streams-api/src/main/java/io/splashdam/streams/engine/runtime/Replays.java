@@ -89,7 +89,7 @@ final class Replays {
     private void beginRequest(Executor reader) {
         Set<Cursor> cursors = targets.stream().map(ReplayTarget::cursor).collect(Collectors.toSet());
         request = CompletableFuture.supplyAsync(() -> readAll(cursors), reader);
-        var unused = request.thenAccept(response -> {
+        var _ = request.thenAccept(response -> {
             if (response.isComplete()) {
                 wakeup.run();
             }

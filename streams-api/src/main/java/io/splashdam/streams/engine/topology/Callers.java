@@ -37,7 +37,7 @@ public final class Callers {
     void addCurrent() {
         // That artifact has no pipelines.
         if (!Profile.isKafkaStreams()) {
-            var unused = STACK.walk(frames -> add(frames.iterator()));
+            var _ = STACK.walk(frames -> add(frames.iterator()));
         }
     }
 

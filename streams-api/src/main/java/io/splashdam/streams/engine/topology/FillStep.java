@@ -70,7 +70,7 @@ public record FillStep(
         }
         List<String> stores = uses.stream().map(TableUse::store).toList();
         Function<Kind, FillStep> step = kind -> new FillStep(kind, stores, subTopology, path, use.table());
-        if (use.store().isEmpty() || path.get(path.size() - 1) instanceof SinkNode) {
+        if (use.store().isEmpty() || path.getLast() instanceof SinkNode) {
             return Stream.of(step.apply(use.store().isEmpty() ? Kind.STREAM : Kind.REPARTITION));
         }
         if (!isTableSource(path.get(0)) && !use.table().keyStores().isEmpty()) {
@@ -108,6 +108,6 @@ public record FillStep(
     }
 
     public TopologyNode last() {
-        return path.get(path.size() - 1);
+        return path.getLast();
     }
 }

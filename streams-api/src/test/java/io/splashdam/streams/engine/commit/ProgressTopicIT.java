@@ -28,7 +28,7 @@ class ProgressTopicIT {
             log.createTopicIfAbsent("progress", 1, Map.of());
             producer.initTransactions();
             producer.beginTransaction();
-            var unused = producer.send(new ProducerRecord<>("progress", "value"));
+            var _ = producer.send(new ProducerRecord<>("progress", "value"));
             producer.flush();
 
             assertThat(catchThrowable(() -> ProgressTopic.awaitTransactions(log, partition, 20)))

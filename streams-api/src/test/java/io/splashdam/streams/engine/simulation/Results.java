@@ -41,8 +41,8 @@ record Results(Map<String, List<String>> lines) {
         for (Message update : all) {
             String key = update.keyText();
             List<Message> ofRow = rows.computeIfAbsent(key.substring(0, key.length() - 1), any -> new ArrayList<>());
-            if (!ofRow.isEmpty() && ofRow.get(ofRow.size() - 1).keyText().equals(key)) {
-                ofRow.remove(ofRow.size() - 1);
+            if (!ofRow.isEmpty() && ofRow.getLast().keyText().equals(key)) {
+                ofRow.removeLast();
             }
             ofRow.add(update);
         }

@@ -250,7 +250,7 @@ final class Simulation {
             }
             step();
             if (scenario.switchesToArrival() && steps == faultySteps / 3) {
-                deployments.get(deployments.size() - 1).switchToArrival();
+                deployments.getLast().switchToArrival();
             }
             if (faultInterval > 0 && random.nextInt(faultInterval) == 0 && !deployments.isEmpty()) {
                 deployments.get(random.nextInt(deployments.size())).disturb();

@@ -94,7 +94,7 @@ class TtlWalkTest {
             assertThat(outputs(log, "counted")).as(run).isEqualTo(counted.told);
             assertThat(outputs(log, "changes")).as(run).isEqualTo(changes.told);
             List<StoredRecord> left = log.records(new TopicPartition("left", lastPartition(log)));
-            assertThat(ByteBuffer.wrap(left.get(left.size() - 1).value()).getLong())
+            assertThat(ByteBuffer.wrap(left.getLast().value()).getLong())
                     .as(run)
                     .isEqualTo(changes.rows);
             assertThat(kept(log, "rows")).as(run).hasSize((int) changes.rows);

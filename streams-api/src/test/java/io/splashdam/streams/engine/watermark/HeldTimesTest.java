@@ -18,7 +18,7 @@ class HeldTimesTest {
         for (int step = 0; step < 5000; step++) {
             if (held.size() < 2 || random.nextInt(5000) > step) {
                 held.add(step + random.nextLong(300));
-                times.add(held.get(held.size() - 1));
+                times.add(held.getLast());
             } else {
                 times.remove(held.remove(random.nextInt(held.size())));
             }

@@ -30,7 +30,7 @@ record Ticks(Axis axis, List<Double> values) {
     /** Returns the position of a value, from 0 at the start of the axis to 1 at its end. */
     double fraction(double value) {
         double start = axis.transform(values.get(0));
-        return (axis.transform(value) - start) / (axis.transform(values.get(values.size() - 1)) - start);
+        return (axis.transform(value) - start) / (axis.transform(values.getLast()) - start);
     }
 
     String label(double value) {
@@ -78,7 +78,7 @@ record Ticks(Axis axis, List<Double> values) {
 
     private static List<Double> percentiles(double min, double max) {
         List<Double> values = new ArrayList<>(min < 50 ? List.of(0.0, 50.0, 90.0) : List.of(50.0, 90.0));
-        for (int digits = 0; values.get(values.size() - 1) < max - ROUNDING_ERROR; digits++) {
+        for (int digits = 0; values.getLast() < max - ROUNDING_ERROR; digits++) {
             values.add(BigDecimal.valueOf(100)
                     .subtract(BigDecimal.valueOf(1, digits))
                     .doubleValue());

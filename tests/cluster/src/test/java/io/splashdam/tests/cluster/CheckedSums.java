@@ -102,7 +102,7 @@ final class CheckedSums extends PacedClient {
         Files.write(file, lines, StandardOpenOption.APPEND);
         if (outputs.contains(SumPrograms.PROTOCOL)) {
             for (String line : lines) {
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>(SumPrograms.INPUT, line, line),
                         (metadata, failure) -> Optional.ofNullable(failure).ifPresent(this::fail));
             }

@@ -91,7 +91,7 @@ record ContainerSpec(String host, int port, Map<String, String> environment, Lis
         new Yaml()
                 .loadAll(Files.readString(SOURCES.resolve("container/cluster").resolve(name)))
                 .forEach(documents::add);
-        return new YAMLMapper().valueToTree(documents.get(documents.size() - 1));
+        return new YAMLMapper().valueToTree(documents.getLast());
     }
 
     private static List<String> expand(JsonNode array, Map<String, String> variables) {

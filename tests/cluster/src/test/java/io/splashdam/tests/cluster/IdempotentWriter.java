@@ -43,7 +43,7 @@ final class IdempotentWriter extends PacedClient {
         long value = sent.getAndIncrement();
         long sentNs = System.nanoTime();
         for (int partition = 0; partition < Load.PARTITIONS; partition++) {
-            var unused = producer.send(
+            var _ = producer.send(
                     new ProducerRecord<>(TOPIC, partition, null, value),
                     (at, failure) -> onResponse(value, sentNs, at, failure));
         }

@@ -146,7 +146,7 @@ class InspectionIT extends ClusterFixture {
                 cluster.clientConfig(Map.of("compression.type", "gzip")), new LongSerializer(), new LongSerializer())) {
             while (!isDone.get()) {
                 for (long i = 0; i < 2_000; i++) {
-                    var unused = producer.send(
+                    var _ = producer.send(
                             new ProducerRecord<>(i % 2 == 0 ? "compacted" : "expiring", random.nextLong(2_000), i));
                 }
                 CommandRun check = run("verify-replicas");

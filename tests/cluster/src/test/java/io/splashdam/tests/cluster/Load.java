@@ -78,7 +78,7 @@ final class Load {
         stored.requireValues(
                 IdempotentWriter.TOPIC, LongStream.range(0, count).boxed().toList());
         stored.requireValues(TransactionalWriter.TOPIC, committed);
-        stored.requireOffsets(TransactionalWriter.GROUP, 1, committed.get(committed.size() - 1));
+        stored.requireOffsets(TransactionalWriter.GROUP, 1, committed.getLast());
         groups.forEach(group -> stored.requireOffsets(group.protocol(), PARTITIONS, count));
         stored.requireEqualReplicas();
         System.out.printf("verified %d records and %d committed transactions%n", count * PARTITIONS, committed.size());

@@ -85,7 +85,7 @@ class MoveToClusterIT extends ClusterFixture {
             if (process.waitFor(random.nextInt(300), TimeUnit.MILLISECONDS)) {
                 assertThat(process.exitValue()).as("%s", lines).isZero();
             }
-            System.out.println("killed after: " + lines.get(lines.size() - 1));
+            System.out.println("killed after: " + lines.getLast());
         } finally {
             process.destroyForcibly().waitFor();
         }

@@ -29,7 +29,7 @@ abstract class PacedClient {
     abstract void release();
 
     final void start() {
-        var unused = thread.scheduleWithFixedDelay(this::tryStep, 0, pauseMs, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::tryStep, 0, pauseMs, TimeUnit.MILLISECONDS);
     }
 
     private void tryStep() {

@@ -40,7 +40,7 @@ final class Pod implements AutoCloseable {
     Pod(Path manifest, Path root, int index, String ip) throws IOException {
         List<Object> documents = new ArrayList<>();
         new Yaml().loadAll(Files.readString(manifest)).forEach(documents::add);
-        JsonNode workload = new YAMLMapper().valueToTree(documents.get(documents.size() - 1));
+        JsonNode workload = new YAMLMapper().valueToTree(documents.getLast());
         this.spec = workload.findParent("containers");
         this.container = spec.at("/containers/0");
         this.root = Files.createDirectories(root);

@@ -60,7 +60,7 @@ final class StandInBrokers implements AutoCloseable {
         }
         epochs.put(id, ((BrokerRegistrationResponseData) ask(request, 4)).brokerEpoch());
         heartbeat(id, false);
-        var unused = timer.scheduleWithFixedDelay(
+        var _ = timer.scheduleWithFixedDelay(
                 () -> heartbeat(id, false), HEARTBEAT_INTERVAL_MS, HEARTBEAT_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 

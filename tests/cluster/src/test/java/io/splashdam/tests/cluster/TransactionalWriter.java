@@ -53,7 +53,7 @@ final class TransactionalWriter extends PacedClient {
         }
         producer.beginTransaction();
         for (int partition = 0; partition < Load.PARTITIONS; partition++) {
-            var unused = producer.send(new ProducerRecord<>(TOPIC, partition, null, number));
+            var _ = producer.send(new ProducerRecord<>(TOPIC, partition, null, number));
         }
         producer.sendOffsetsToTransaction(
                 Map.of(OFFSET_KEY, new OffsetAndMetadata(number)), new ConsumerGroupMetadata(GROUP));

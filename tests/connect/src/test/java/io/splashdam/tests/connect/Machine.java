@@ -92,7 +92,7 @@ final class Machine implements AutoCloseable {
                 .redirectOutput(log.toFile());
         builder.environment().putAll(environment);
         started.add(new Running(builder.start(), log));
-        return started.get(started.size() - 1);
+        return started.getLast();
     }
 
     /** Runs a command in the test's own process, which is quicker. Its paths must be absolute. Returns all output. */

@@ -81,8 +81,8 @@ final class ConfigPrograms {
         programs.put(
                 "task ids",
                 () -> Stream.of("1_2", "name__1_2", "__1_2", "1", "a__b")
-                        .map(text -> Runs.outcome(() ->
-                                TaskId.parse(text) + " " + TaskId.parse(text).compareTo(new TaskId(1, 3, "name"))))
+                        .map(text -> Runs.outcome(() -> TaskId.parse(text) + " "
+                                + Integer.signum(TaskId.parse(text).compareTo(new TaskId(1, 3, "name")))))
                         .toList());
     }
 

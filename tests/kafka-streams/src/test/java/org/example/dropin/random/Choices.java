@@ -39,7 +39,7 @@ final class Choices {
 
     /** Prefers the last element, so that operators form chains. */
     <T> T recent(List<T> all) {
-        return oneIn(2) ? all.get(all.size() - 1) : of(all);
+        return oneIn(2) ? all.getLast() : of(all);
     }
 
     Duration ms(String what, Integer... all) {

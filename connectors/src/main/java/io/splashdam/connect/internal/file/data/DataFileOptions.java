@@ -53,7 +53,7 @@ public record DataFileOptions(
         Map<String, String> fields = new LinkedHashMap<>(folderFieldsOf(name));
         if (fileNameField != null && hasFields()) {
             List<String> names = namesIn(name);
-            fields.put(fileNameField, names.get(names.size() - 1));
+            fields.put(fileNameField, names.getLast());
         }
         return fields;
     }

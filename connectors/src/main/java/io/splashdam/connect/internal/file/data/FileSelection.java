@@ -56,7 +56,7 @@ public final class FileSelection {
 
     public static void checkGlob(String glob) {
         try {
-            var unused = matcher(glob);
+            var _ = matcher(glob);
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
                     "path has the invalid glob " + glob + ": " + e.getDescription() + "; expected a glob such as *.csv",

@@ -31,7 +31,7 @@ final class RecordIds {
     }
 
     private void add(Span span) {
-        Span last = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
+        Span last = ranges.isEmpty() ? null : ranges.getLast();
         if (last != null && span.first() <= last.end()) {
             ranges.set(ranges.size() - 1, last.slice(last.first(), Math.max(last.end(), span.end())));
         } else {

@@ -100,8 +100,8 @@ final class LogScan {
                 Stream.concat(listing.rotated().stream(), renamed).toList());
         boolean isActiveEmpty = view.activeContent().length() == 0;
         return all.stream()
-                .filter(file -> file.hasContent()
-                        || (isActiveEmpty && !file.hasGzipName() && file.equals(all.get(all.size() - 1))))
+                .filter(file ->
+                        file.hasContent() || (isActiveEmpty && !file.hasGzipName() && file.equals(all.getLast())))
                 .toList();
     }
 

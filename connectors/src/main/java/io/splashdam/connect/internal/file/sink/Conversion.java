@@ -129,7 +129,7 @@ final class Conversion {
                         new String(in.readNBytes(folderBytes), UTF_8), any -> new ArrayList<>());
                 in.skipNBytes(valueBytes);
                 int bytes = HEADER_BYTES + folderBytes + valueBytes;
-                Run last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+                Run last = runs.isEmpty() ? null : runs.getLast();
                 if (last != null && last.position() + last.bytes() == position && last.bytes() < MAX_RUN_BYTES) {
                     runs.set(runs.size() - 1, new Run(last.position(), last.bytes() + bytes));
                 } else {

@@ -54,8 +54,7 @@ final class RequestQueue {
             waiting.add(request);
             unanswered.add(request);
             bytes += request.bytes;
-            var unused =
-                    request.timer.orTimeout(maxWaitMs, TimeUnit.MILLISECONDS).exceptionally(timeout -> expire(request));
+            var _ = request.timer.orTimeout(maxWaitMs, TimeUnit.MILLISECONDS).exceptionally(timeout -> expire(request));
         }
     }
 

@@ -197,7 +197,7 @@ class PostgresCopyIT {
         Broker.of(splashdam).client().createTopicIfAbsent("items", 1, Map.of());
         try (var writer = TopicWriter.of(splashdam, "items", Serdes.String(), Serdes.String())) {
             for (int i = 0; i < records.size(); i += 2) {
-                var unused = writer.write(records.get(i), records.get(i + 1));
+                var _ = writer.write(records.get(i), records.get(i + 1));
             }
         }
     }

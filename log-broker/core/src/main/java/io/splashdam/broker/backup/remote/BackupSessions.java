@@ -116,7 +116,7 @@ public final class BackupSessions {
         BackupSession session = sessions.get(id);
         long leftNs = session == null ? 0 : session.usedNs + MAX_IDLE_NS - System.nanoTime();
         if (leftNs > 0) {
-            var unused = thread.schedule(() -> closeWhenIdle(id), leftNs, TimeUnit.NANOSECONDS);
+            var _ = thread.schedule(() -> closeWhenIdle(id), leftNs, TimeUnit.NANOSECONDS);
         } else {
             close(id);
         }

@@ -48,7 +48,7 @@ public final class Settings {
         return new Settings(List.of(
                 new Layer(ConfigSource.DYNAMIC_BROKER, toThis),
                 new Layer(ConfigSource.DYNAMIC_DEFAULT_BROKER, toAll),
-                layers.get(layers.size() - 1)));
+                layers.getLast()));
     }
 
     /** Returns the names that are set at any level, in alphabetical order. */

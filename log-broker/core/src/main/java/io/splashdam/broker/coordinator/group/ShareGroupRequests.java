@@ -75,7 +75,7 @@ public final class ShareGroupRequests {
                         error -> new ShareGroups.Answer(ShareHeartbeatResponse.failed(error, null), null))
                 .thenApply(answer -> {
                     if (answer.change() != null) {
-                        var unused = carryOut(answer.change());
+                        var _ = carryOut(answer.change());
                     }
                     return answer.response();
                 });

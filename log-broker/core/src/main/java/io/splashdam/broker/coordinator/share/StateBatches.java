@@ -93,9 +93,9 @@ public final class StateBatches {
     private static void append(List<StateBatch> result, StateBatch source, long first, long last) {
         long from = first;
         if (!result.isEmpty()) {
-            StateBatch previous = result.get(result.size() - 1);
+            StateBatch previous = result.getLast();
             if (previous.lastOffset() + 1 == first && PRIORITY.compare(previous, source) == 0) {
-                from = result.remove(result.size() - 1).firstOffset();
+                from = result.removeLast().firstOffset();
             }
         }
         boolean isWhole = from == source.firstOffset() && last == source.lastOffset();

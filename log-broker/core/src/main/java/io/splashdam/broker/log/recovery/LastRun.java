@@ -98,10 +98,10 @@ public final class LastRun {
 
     private @Nullable String findIncompleteLastEntry(JournalScan scan) throws IOException {
         List<JournalScan.ScannedEntry> entries = scan.entries();
-        if (entries.isEmpty() || scan.isForced(entries.get(entries.size() - 1).sequence())) {
+        if (entries.isEmpty() || scan.isForced(entries.getLast().sequence())) {
             return null;
         }
-        JournalEntry last = scan.load(entries.get(entries.size() - 1));
+        JournalEntry last = scan.load(entries.getLast());
         for (JournalEntry.Part part : last.parts()) {
             CheckpointEntry known = checkpointOf(part.key());
             boolean isCovered = known != null && known.sequence() >= last.sequence();

@@ -44,7 +44,7 @@ final class Selector {
      * @param freeLocks how many more offsets may come into flight; records in flight are selected even if it is 0
      */
     Selection select(long nextOffset, long freeLocks) {
-        long endOfLog = log.get(log.size() - 1).offsets().last();
+        long endOfLog = log.getLast().offsets().last();
         long last = freeLocks > 0 ? endOfLog : Math.min(endOfLog, ranges.lastOffset());
         wanted = freeLocks > 0 ? Math.min(demand.maxRecords(), freeLocks) : demand.maxRecords();
 
@@ -177,7 +177,7 @@ final class Selector {
 
     private void acquire(OffsetRange offsets, int deliveryCount) {
         lastOffset = offsets.last();
-        AcquiredRecords previous = acquired.isEmpty() ? null : acquired.get(acquired.size() - 1);
+        AcquiredRecords previous = acquired.isEmpty() ? null : acquired.getLast();
         if (previous != null
                 && previous.deliveryCount() == deliveryCount
                 && previous.offsets().last() + 1 == offsets.first()) {

@@ -101,7 +101,7 @@ public final class SharePartition {
      * @param log as for {@link #select}, but no batch is deliverable
      */
     public Selection selectToSkip(List<LogBatch> log, DeliveryRules rules) {
-        long lastOffset = log.get(log.size() - 1).offsets().last();
+        long lastOffset = log.getLast().offsets().last();
         return new Selection(List.of(), List.of(), List.of(new OffsetRange(nextOffset(rules), lastOffset)), lastOffset);
     }
 

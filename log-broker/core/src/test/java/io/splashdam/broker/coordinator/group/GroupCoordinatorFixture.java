@@ -377,7 +377,7 @@ public final class GroupCoordinatorFixture {
 
         @Override
         public void load(int partition, LogReplay into) throws IOException {
-            live.set(partition, shards.get(shards.size() - 1));
+            live.set(partition, shards.getLast());
             inner.load(partition, into);
         }
     }

@@ -169,8 +169,7 @@ class GroupSwapTest {
             page.forEach(group -> listed.add(group.groupId()));
             pageSizes.add(page.size());
             for (int i = 0; i < 1_000; i++) {
-                var unused =
-                        node.groups.fetchOffsets(FetchOffsetsRequest.of("run-" + (i * 7 + pageSizes.size()), null));
+                var _ = node.groups.fetchOffsets(FetchOffsetsRequest.of("run-" + (i * 7 + pageSizes.size()), null));
             }
             return NONE;
         }));

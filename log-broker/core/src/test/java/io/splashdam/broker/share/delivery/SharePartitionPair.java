@@ -213,12 +213,12 @@ final class SharePartitionPair {
     private void load() {
         List<StateBatch> batches = new ArrayList<>();
         for (StateBatch next : stored.values()) {
-            StateBatch last = batches.isEmpty() ? null : batches.get(batches.size() - 1);
+            StateBatch last = batches.isEmpty() ? null : batches.getLast();
             if (last != null
                     && last.lastOffset() + 1 == next.firstOffset()
                     && last.state() == next.state()
                     && last.deliveryCount() == next.deliveryCount()) {
-                batches.remove(batches.size() - 1);
+                batches.removeLast();
                 batches.add(new StateBatch(last.firstOffset(), next.lastOffset(), last.state(), last.deliveryCount()));
             } else {
                 batches.add(next);

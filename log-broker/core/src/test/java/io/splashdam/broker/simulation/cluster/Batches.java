@@ -71,16 +71,14 @@ final class Batches {
         for (long offset = from; offset < to; ) {
             List<BatchView> next = split(take(reader.read(offset)));
             batches.addAll(next);
-            offset = next.isEmpty() ? to : next.get(next.size() - 1).nextOffset();
+            offset = next.isEmpty() ? to : next.getLast().nextOffset();
         }
         return batches;
     }
 
     static List<BatchView> split(ByteBuffer bytes) {
         List<BatchView> batches = new ArrayList<>();
-        for (int at = 0;
-                at < bytes.limit();
-                at += batches.get(batches.size() - 1).sizeBytes()) {
+        for (int at = 0; at < bytes.limit(); at += batches.getLast().sizeBytes()) {
             batches.add(new BatchView().wrap(bytes, at));
         }
         return batches;

@@ -39,7 +39,7 @@ public final class UnansweredRequests {
     private void scheduleCheck() {
         if (!isCheckScheduled && !requests.isEmpty()) {
             isCheckScheduled = true;
-            var unused = connection.schedule(this::check, CHECK_INTERVAL_MS);
+            var _ = connection.schedule(this::check, CHECK_INTERVAL_MS);
         }
     }
 

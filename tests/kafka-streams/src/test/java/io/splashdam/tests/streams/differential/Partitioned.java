@@ -44,7 +44,7 @@ final class Partitioned {
                 batch.add(task.remove());
             }
             if (!batch.isEmpty()) {
-                Inputs.Step last = batch.get(batch.size() - 1);
+                Inputs.Step last = batch.getLast();
                 turns.add(new Turn(last.topic(), partition, batch, last.wallClockMs()));
             }
         }
@@ -55,7 +55,7 @@ final class Partitioned {
         if (batch.isEmpty()) {
             return true;
         }
-        Inputs.Step last = batch.get(batch.size() - 1);
+        Inputs.Step last = batch.getLast();
         return last.topic().equals(next.topic()) && last.wallClockMs() == 0;
     }
 

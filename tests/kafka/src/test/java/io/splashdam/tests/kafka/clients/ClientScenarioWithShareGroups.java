@@ -80,7 +80,7 @@ public final class ClientScenarioWithShareGroups implements Function<String, Str
                     .all()
                     .get();
             for (int job = 0; job < RECORDS; job++) {
-                var unused = producer.send(new ProducerRecord<>(TOPIC, job, job));
+                var _ = producer.send(new ProducerRecord<>(TOPIC, job, job));
             }
         }
     }

@@ -68,7 +68,7 @@ class SecuredClientsIT {
     @ValueSource(ints = {2, 3})
     void olderJavaClient(int major) throws Exception {
         Assumptions.assumeFalse(
-                major == 2 && !mechanism.equals("SSL") && Runtime.version().feature() >= 23,
+                major == 2 && !mechanism.equals("SSL"),
                 "SASL in version 2 calls Subject.getSubject, which fails since Java 23");
         List<String> command = KafkaTool.java();
         command.addAll(List.of(
