@@ -75,6 +75,7 @@ class ReplayedJoinsIT {
     private LogClient logClient;
     private String rowOrigin = "source";
     private String orderOrigin = "source";
+    private String readerOfOrders = "books-clean";
     private volatile boolean isFailing = true;
     private volatile boolean hasReachedNewPrice;
 
@@ -443,6 +444,83 @@ class ReplayedJoinsIT {
         assertThat(results()).isEqualTo(Map.of("1", "new"));
     }
 
+    /** The first sub-topology commits the rows, and the second one fails before it has joined them. */
+    @Test
+    void restartKeepsBackdatedOrdersBehindTheRowsThatAreOnTheirWay() throws Exception {
+        orderOrigin = "producer";
+        readerOfOrders = "books-match";
+        PipelineBuilder definition = definition().set("exchange", "packed").application("match", builder -> {
+            var orders = byShop(builder, "orders", ORDERS);
+            var shops = builder.stream("shops", SHOPS)
+                    .selectKey((id, shop) -> id.trim())
+                    .repartition()
+                    .peek((id, shop) -> failIfNew(shop));
+            toResults(join(orders, shops.toTable()));
+        });
+        shops("a a1");
+        orders("1 a 4", "2 a 4", "3 a 4", "4 a 4", "5 a 4");
+        run(definition);
+        shops("a new", "c c1");
+        assertThatThrownBy(() -> run(definition)).hasStackTraceContaining("the new price");
+
+        isFailing = false;
+        orders("6 a 2", "7 c 2");
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).containsAllEntriesOf(Map.of("5", "a1", "6", "new", "7", "c1"));
+    }
+
+    /** The producer imports a row with an old timestamp while the service is stopped. No order is on its way. */
+    @Test
+    void replayKeepsAnImportedRowBehindTheOrdersOfAnEarlierService() throws Exception {
+        rowOrigin = "producer";
+        PipelineBuilder definition = prices("direct");
+        for (int day = 1; day <= 2; day++) {
+            long timestampMs = Instant.parse("2020-03-0" + day + "T12:00:00Z").toEpochMilli();
+            write("shops", "a", "{\"price\":\"a" + day + "\"}", timestampMs);
+            try (var pipeline = definition.build(Embedded.on(log))) {
+                pipeline.serve();
+                awaitCaughtUp(pipeline);
+                orders(day + " a " + (day + 2));
+                awaitCaughtUp(pipeline);
+            }
+        }
+        Map<String, String> expected = Map.of("1", "a1", "2", "a2");
+        assertThat(results()).isEqualTo(expected);
+
+        recalculate(definition);
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).isEqualTo(expected);
+    }
+
+    /** Unlike a table, a stream does not come first at equal times. */
+    @Test
+    void replayKeepsAnOrderBehindTheLastRowOfAStream() throws Exception {
+        rowOrigin = "producer";
+        PipelineBuilder definition = definition()
+                .application(
+                        "match",
+                        builder -> toResults(join(
+                                byShop(builder, "orders", ORDERS),
+                                builder.stream("shops", SHOPS)
+                                        .filter((id, shop) -> !id.isEmpty())
+                                        .toTable())));
+        try (var pipeline = definition.build(Embedded.on(log))) {
+            pipeline.serve();
+            awaitCaughtUp(pipeline);
+            shops("d d1");
+            awaitCaughtUp(pipeline);
+            orders("1 d 5");
+            awaitCaughtUp(pipeline);
+        }
+
+        recalculate(definition);
+
+        assertThat(run(definition)).isEmpty();
+        assertThat(results()).isEqualTo(Map.of("1", "d1"));
+    }
+
     /** Another process may already work with the first boundary. A later one would put the rows behind its orders. */
     @Test
     void secondStartWithTheSameRowsRecordsNoBoundary() throws Exception {
@@ -489,7 +567,7 @@ class ReplayedJoinsIT {
         if (isFailing && shop.price().equals("new")) {
             hasReachedNewPrice = true;
             Awaitility.await().until(() -> {
-                var orders = new EndOffsetCheck("books-clean", List.of("orders"), logClient);
+                var orders = new EndOffsetCheck(readerOfOrders, List.of("orders"), logClient);
                 return !orders.isEmpty() && orders.isCommitted();
             });
             throw new IllegalStateException("The test fails at the new price");
@@ -622,8 +700,12 @@ class ReplayedJoinsIT {
     }
 
     private void write(String topic, String key, @Nullable String value) {
+        write(topic, key, value, System.currentTimeMillis());
+    }
+
+    private void write(String topic, String key, @Nullable String value, long timestampMs) {
         try (var writer = TopicWriter.of(log, topic, Serdes.String(), Serdes.String())) {
-            var _ = writer.write(key, value, System.currentTimeMillis());
+            var _ = writer.write(key, value, timestampMs);
         }
     }
 

@@ -291,7 +291,7 @@ public final class InputKinds {
         return parts.writersOf(topic).stream().anyMatch(Part::isSource);
     }
 
-    private boolean isOutput(String topic) {
+    boolean isOutput(String topic) {
         return parts.allWritersOf(topic).stream().anyMatch(Part::isApplication);
     }
 

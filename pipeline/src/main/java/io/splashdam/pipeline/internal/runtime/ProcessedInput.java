@@ -74,6 +74,33 @@ final class ProcessedInput {
                         && logClient.beginningOffset(end.getKey()) < end.getValue());
     }
 
+    /**
+     * Returns true if records may wait in a repartition topic, or between two applications. A reset empties these topics, so in a replay
+     * it suffices that they have existed.
+     */
+    boolean mayHaveRecordsOnTheirWay() {
+        return histories.entrySet().stream().anyMatch(each -> {
+            List<String> between = topicsBetween(each.getKey(), each.getValue());
+            return isReplaying() ? !between.isEmpty() : hasUnread(between, each.getValue());
+        });
+    }
+
+    private List<String> topicsBetween(String applicationId, InputHistory history) {
+        Set<String> topics = kinds.topics(
+                topic -> kinds.isOutput(topic) && kinds.paths.readers(topic).contains(applicationId));
+        history.topics().stream()
+                .filter(topic -> topic.startsWith(applicationId + "-")
+                        && kinds.paths.readers(topic).isEmpty())
+                .forEach(topics::add);
+        return List.copyOf(topics);
+    }
+
+    private boolean hasUnread(Collection<String> topics, InputHistory history) {
+        return logClient.logEndOffsets(Set.copyOf(partitions(topics))).entrySet().stream()
+                .anyMatch(end -> history.committed(end.getKey()) < end.getValue()
+                        && logClient.beginningOffset(end.getKey()) < end.getValue());
+    }
+
     /** Returns true if a reader of a partition has yet to commit an offset. */
     boolean isBehind(TopicPartition partition, long offset) {
         return kinds.paths.readers(partition.topic()).stream()

@@ -92,8 +92,8 @@ final class ReplayOrder {
         return some.stream().map(Input::topic).toList();
     }
 
-    /** Called before the sources copy the rows of this start, so that these can be told from the earlier ones. */
-    synchronized void beforeRows() {
+    /** Places the rows of an earlier service. Must be called before the sources copy the rows of this start. */
+    synchronized void placeEarlierRows() {
         if (!events.isEmpty()) {
             read();
             boundaries.write();
@@ -108,8 +108,8 @@ final class ReplayOrder {
     synchronized void onRowsCopied(boolean runsNow) {
         if (!events.isEmpty()) {
             ProcessedInput processed = read();
-            long earlierMs = newestRowMs(copiedBeforeMs, processed);
-            boolean hasUnreadRows = hasNewRecords(rows, processed);
+            long earlierMs = afterRowsMs(copiedBeforeMs, processed);
+            boolean mayHaveUnreadRows = hasNewRecords(rows, processed) || processed.mayHaveRecordsOnTheirWay();
             boolean rowsComeAlone = runsNow && !hasNewRecords(events, processed);
             if (!rowsComeAlone && continuesStoppedRun(processed)) {
                 addLiveEvents(earlierMs);
@@ -119,7 +119,7 @@ final class ReplayOrder {
             rows.forEach(input -> boundaries.setPlaced(input, ends(input)));
             // Events that share a boundary lose their order in time, so a run applies the boundaries only if it needs
             // them.
-            isApplied = (hasUnreadRows && !rowsComeAlone)
+            isApplied = (mayHaveUnreadRows && !rowsComeAlone)
                     || topics(inputs).stream().anyMatch(kinds::isChained)
                     || inputs.stream().anyMatch(input -> isReadAgain(input, processed));
             warnOfLostOrder(processed);
@@ -197,11 +197,12 @@ final class ReplayOrder {
         }
         ProcessedInput processed = read();
         if (events.stream().anyMatch(input -> hasProcessedMore(input, processed))) {
-            addBoundary(newestRowMs(copiedMs(), processed), false, processed);
+            addBoundary(afterRowsMs(copiedMs(), processed), false, processed);
             publish();
         }
     }
 
+    /** Reads the progress and the boundaries, and places the rows that this progress has passed. */
     private ProcessedInput read() {
         // Another process records its boundary before it processes events, so the boundaries are read last.
         var processed = new ProcessedInput(parts, kinds, logClient);
@@ -212,7 +213,7 @@ final class ReplayOrder {
         return processed;
     }
 
-    /** If events have been processed since the last call, no start has copied rows since, and the rows in the log are those of a service. */
+    /** Every start calls this before it copies. If events have advanced since, the rows that are now in the log come from a service. */
     private void placeCopiedRows(ProcessedInput processed) {
         long eventSum = offsetSum(events, processed);
         if (eventSum != boundaries.eventSum()) {
@@ -223,10 +224,12 @@ final class ReplayOrder {
         }
     }
 
-    /** Returns the start of the rows that a boundary may move. After a stop, the rows of producers are placed up to the newest event. */
+    /** Returns the start of the rows that a boundary may move. The rows of producers stay before events that may be on their way. */
     private List<Long> unplacedStarts(Input input, ProcessedInput processed) {
         List<Long> starts = new ArrayList<>(newStarts(input, processed));
-        boolean isByTime = kinds.hasRowsOfProducers(input.topic()) && wasStopped(processed);
+        boolean isByTime = kinds.hasRowsOfProducers(input.topic())
+                && wasStopped(processed)
+                && processed.mayHaveRecordsOnTheirWay();
         for (TopicPartition partition : partitions(input)) {
             int number = partition.partition();
             long byTime = isByTime ? logClient.offsetForTime(partition, processed.newestEventMs() + 1) : 0;
@@ -250,7 +253,7 @@ final class ReplayOrder {
     /**
      * Adds a boundary behind the processed records.
      *
-     * @param earlierMs the greatest logical time of the rows before the boundary
+     * @param earlierMs the logical time that follows the rows before the boundary
      * @param rowsComeAlone true if the new rows of producers precede all new events. Otherwise they are merged by time
      */
     private void addBoundary(long earlierMs, boolean rowsComeAlone, ProcessedInput processed) {
@@ -309,15 +312,19 @@ final class ReplayOrder {
                 .toList();
     }
 
-    /** Returns the greatest logical time of the earlier rows. Those of producers and running plugins have kept their timestamps. */
-    private long newestRowMs(long ofSourcesMs, ProcessedInput processed) {
+    /**
+     * Returns the logical time that follows the earlier rows. Their own time would not do, because only a table precedes a stream at equal
+     * times, and rows may be read as a stream. The rows of producers and running plugins have kept their timestamps.
+     */
+    private long afterRowsMs(long ofSourcesMs, ProcessedInput processed) {
         boolean wasLive = events.stream().anyMatch(input -> boundaries.live(input) != null);
         List<String> withTimestamps = rows.stream()
                 .filter(input -> hasProcessedMore(input, processed))
                 .map(Input::topic)
                 .filter(topic -> kinds.hasRowsOfProducers(topic) || (wasLive && kinds.isOfPlugin(topic)))
                 .toList();
-        return needsEventTimes ? NONE : Math.max(ofSourcesMs, processed.newestMs(withTimestamps));
+        long newestMs = Math.max(ofSourcesMs, processed.newestMs(withTimestamps));
+        return needsEventTimes || newestMs == NONE ? NONE : newestMs + 1;
     }
 
     /** Returns the greatest logical time of the rows that sources have copied. Their first rows do not count. */

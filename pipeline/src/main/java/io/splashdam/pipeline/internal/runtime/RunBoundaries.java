@@ -61,7 +61,7 @@ public final class RunBoundaries {
         }
     }
 
-    /** @param starts where the records begin that arrived after the last start, in each partition */
+    /** @param starts where the records begin that arrived after the last start, in each partition. Rows before them are placed */
     private record Live(List<Long> starts) {}
 
     /** @param applicationIds the applications whose progress counts */

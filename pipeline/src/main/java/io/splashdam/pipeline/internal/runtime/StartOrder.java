@@ -74,7 +74,7 @@ final class StartOrder {
     private void runSteps(Set<String> events, Set<String> incomplete) throws InterruptedException {
         RowTimes times = newTimes();
         var tables = new TableWait(parts, kinds, instance);
-        replayOrder.beforeRows();
+        replayOrder.placeEarlierRows();
         copy(kinds.rows(), times);
         boolean canRunNow = events.isEmpty() || hasOnlyRows(incomplete);
         replayOrder.onRowsCopied(canRunNow);
@@ -94,7 +94,7 @@ final class StartOrder {
         Set<String> own =
                 kinds.topics(topic -> topics.contains(topic) && kinds.isOfSource(topic) && !kinds.isOfPlugin(topic));
         if (!own.isEmpty()) {
-            replayOrder.beforeRows();
+            replayOrder.placeEarlierRows();
             copy(own, newTimes());
         }
     }

@@ -61,6 +61,14 @@ public final class InputHistory {
         return earlier.entrySet().stream().anyMatch(each -> committed(each.getKey()) < each.getValue());
     }
 
+    /** Returns the topics that the application has read, also before its last reset. */
+    public Set<String> topics() {
+        Set<String> topics = new HashSet<>(emptied);
+        committed.keySet().forEach(partition -> topics.add(partition.topic()));
+        earlier.keySet().forEach(partition -> topics.add(partition.topic()));
+        return topics;
+    }
+
     public long committed(TopicPartition partition) {
         return committed.getOrDefault(partition, 0L);
     }
