@@ -101,7 +101,9 @@ final class TrainingRun {
                     "127.0.0.1:0"));
         }
         // Another program may have taken a port. The classes so far are still worth an archive.
-        CompletableFuture.runAsync(() -> nodes.forEach(node -> node.output().hasNextLine()))
+        CompletableFuture.runAsync(
+                        () -> nodes.forEach(node -> node.output().hasNextLine()),
+                        Thread.ofPlatform().daemon()::start)
                 .completeOnTimeout(null, CLUSTER_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .join();
     }

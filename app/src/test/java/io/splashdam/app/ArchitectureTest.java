@@ -19,6 +19,8 @@ import java.net.URL;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 
 @AnalyzeClasses(packages = "io.splashdam.app", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
@@ -63,11 +65,7 @@ class ArchitectureTest {
     /** Checks all modules on the class path. ADR 153 gives the reasons. */
     @ArchTest
     static void onlyOneClassBuildsHttpClients(JavaClasses unused) {
-        JavaClasses all = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .withImportOption(file -> !file.contains("/shaded/") && !file.contains("-tests.jar"))
-                .withImportOption(ArchitectureTest::namesJavaNet)
-                .importPackages("io.splashdam");
+        JavaClasses all = classesThatName("java/net/");
         noClasses()
                 .that()
                 .doNotBelongToAnyOf(HttpSender.class)
@@ -86,13 +84,36 @@ class ArchitectureTest {
                 .check(all);
     }
 
-    /** Selects the few classes that can break these rules, because importing all of them takes long. */
-    private static boolean namesJavaNet(Location file) {
+    /** With two cores, the common pool has one thread, which the program that embeds us may block. Checks all modules too. */
+    @ArchTest
+    static void nothingRunsInTheCommonPool(JavaClasses unused) {
+        noClasses()
+                .should()
+                .callMethodWhere(describe("is asynchronous, and names no executor", call -> {
+                    var target = call.getTarget();
+                    return target.getOwner().getName().startsWith("java.util.concurrent.Complet")
+                            && target.getName().matches(".*Async|delayedExecutor")
+                            && target.getRawParameterTypes().stream()
+                                    .noneMatch(type -> type.isEquivalentTo(Executor.class));
+                }))
+                .check(classesThatName("Async", "delayedExecutor"));
+    }
+
+    /** Selects the few classes that can break a rule, because importing all of them takes long. */
+    private static JavaClasses classesThatName(String... texts) {
+        return new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .withImportOption(file -> !file.contains("/shaded/") && !file.contains("-tests.jar"))
+                .withImportOption(file -> containsAny(file, texts))
+                .importPackages("io.splashdam");
+    }
+
+    private static boolean containsAny(Location file, String... texts) {
         if (!file.contains(".class")) {
             return true;
         }
         try (InputStream in = file.asURI().toURL().openStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).contains("java/net/");
+            return Stream.of(texts).anyMatch(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)::contains);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

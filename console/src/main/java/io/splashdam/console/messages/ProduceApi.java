@@ -99,7 +99,8 @@ public final class ProduceApi {
                 .appendAsync(topic.name(), partition, batch)
                 .whenCompleteAsync(
                         (offset, failure) -> user.audit(event.with("partition", topic.name() + "-" + partition)
-                                .with("offset", failure == null ? offset : "unknown")));
+                                .with("offset", failure == null ? offset : "unknown")),
+                        Thread::startVirtualThread);
         return new Written(topic.name(), partition, Waiting.resultOf(appended, "The leader"));
     }
 

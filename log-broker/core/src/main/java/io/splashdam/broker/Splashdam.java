@@ -132,7 +132,7 @@ public final class Splashdam implements AutoCloseable {
                 }
             }
             if (controlPlane != null) {
-                var _ = controlPlane.failure().thenRunAsync(broker::close);
+                var _ = controlPlane.failure().thenRunAsync(broker::close, Thread::startVirtualThread);
             }
             broker.markReady();
         } catch (IOException | RuntimeException e) {

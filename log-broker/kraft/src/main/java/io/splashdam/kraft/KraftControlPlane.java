@@ -230,7 +230,7 @@ final class KraftControlPlane implements ControlPlane {
         var _ = session()
                 .isrChannel()
                 .sendOnce(new AssignReplicasToDirsRequest.Builder(request))
-                .whenCompleteAsync((response, failure) -> whenDone.run());
+                .whenCompleteAsync((response, failure) -> whenDone.run(), Thread::startVirtualThread);
     }
 
     @Override

@@ -30,7 +30,8 @@ import java.util.function.Supplier;
  * use.
  */
 public final class CommittedOffsets implements GroupOffsets {
-    private static final Executor RETRY_EXECUTOR = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
+    private static final Executor RETRY_EXECUTOR =
+            CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
     private final GroupCoordinator groups;
     private final Supplier<ClusterImage> image;

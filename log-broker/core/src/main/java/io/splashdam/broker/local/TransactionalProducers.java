@@ -39,7 +39,8 @@ public final class TransactionalProducers {
     /** The maximum time to wait until an open transaction of the previous producer has been aborted. */
     private static final long INIT_MAX_WAIT_MS = 60_000;
 
-    private static final Executor RETRY_EXECUTOR = CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS);
+    private static final Executor RETRY_EXECUTOR =
+            CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
     private final Supplier<ClusterImage> image;
     private final Partitions partitions;

@@ -22,7 +22,8 @@ import org.slf4j.helpers.MessageFormatter;
  * like a logger.
  */
 public final class RepeatLog {
-    private static final Executor AFTER_PERIOD = CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES);
+    private static final Executor AFTER_PERIOD =
+            CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, Thread::startVirtualThread);
     private static final Map<String, RepeatLog> ALL = new ConcurrentHashMap<>();
 
     /** The first frames are usually those of the JDK, which many errors share. */

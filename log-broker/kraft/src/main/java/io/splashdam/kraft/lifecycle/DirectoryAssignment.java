@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The steps run one after the other, on the threads of the channel and of the images.
  */
 public final class DirectoryAssignment implements AutoCloseable {
-    private static final Executor AFTER_BACKOFF = CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS);
+    private static final Executor AFTER_BACKOFF =
+            CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
     private final BrokerRegistration broker;
     private final LatestImage images;

@@ -101,7 +101,8 @@ public final class SteppedApplication implements AutoCloseable {
         inputs += records;
         var pace = new Pace(System.nanoTime(), recordsPerS);
         var meter = new Meter();
-        var sending = CompletableFuture.runAsync(() -> send(first, records, pace));
+        var sending = CompletableFuture.runAsync(
+                () -> send(first, records, pace), Thread.ofPlatform().daemon()::start);
         readOutput(index -> meter.onCompleted(1, System.nanoTime() - pace.dueNs(index - first, 0)));
         sending.join();
         return meter.latenciesUs();

@@ -97,7 +97,9 @@ final class DeclaredTypes {
         boolean isCollection = type.isCollectionLikeType() || type.isMapLikeType();
         // Jackson would load the class that the JSON of a Class names.
         if (!isCollection && !raw.isPrimitive() && raw != Class.class && !BUILT_IN.contains(raw) && found.add(raw)) {
-            components.apply(raw).forEach(each -> collect(each, components, found));
+            // The parts of a class of the JDK are private, such as the permitted subclasses of ByteBuffer.
+            Stream<Type> parts = ClassFields.isOfJdk(raw) ? Stream.empty() : components.apply(raw);
+            parts.forEach(each -> collect(each, components, found));
         }
     }
 

@@ -12,6 +12,7 @@ import io.splashdam.streams.kstream.Windowed;
 import io.splashdam.streams.kstream.internals.SessionWindow;
 import io.splashdam.streams.kstream.internals.TimeWindow;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -73,6 +74,14 @@ class TaggedCodecTest {
         bytes.writeByte(1);
         writer.serialize(value, bytes);
         return reader.deserialize(bytes.array(), 1, bytes.size() - 1);
+    }
+
+    @Test
+    void aSealedClassOfTheJdkDeclaresNoFurtherClasses() {
+        record Upload(ByteBuffer content) {}
+
+        assertThat(new DeclaredTypes(List.of(Upload.class)).declared())
+                .containsExactlyInAnyOrder(Upload.class, ByteBuffer.class);
     }
 
     @Test
