@@ -38,7 +38,7 @@ class KotlinIT {
         Files.writeString(directory.resolve("games.csv"), block("csv"));
         Files.copy(Path.of("src/test/resources/kotlin/Values.kt"), directory.resolve("Values.kt"));
         List<String> arguments = new ArrayList<>(List.of("org.jetbrains.kotlin.cli.jvm.K2JVMCompiler"));
-        arguments.addAll(List.of("-no-stdlib", "-no-reflect", "-jvm-target", "17", "-cp", classPath("kotlin-stdlib")));
+        arguments.addAll(List.of("-no-stdlib", "-no-reflect", "-jvm-target", "25", "-cp", classPath("kotlin-stdlib")));
         arguments.addAll(List.of("-d", "classes", "Recipe.kt", "Values.kt"));
 
         assertThat(java(jars(""), arguments)).doesNotContain("error:", "Exception");

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The mapper is called on a stream thread and must not block. The stage may complete on any thread. An exception
  * counts as a failed call. After a crash, a completed call may be repeated with the same {@link AsyncCall#id}.
+ *
+ * <p>Run a blocking client with {@code CompletableFuture.supplyAsync(work, Thread::startVirtualThread)}. The default
+ * executor has too few threads for concurrent calls.
  */
 @FunctionalInterface
 public interface AsyncMapper<K, V, R> {
