@@ -109,7 +109,7 @@ public record DroppedRecords(
 
     private String verb() {
         return switch (cause) {
-            case SAVED_LATE -> "saved";
+            case SAVED_LATE -> "set aside";
             case DELETED -> "missed";
             case LATE_FOR_TABLE -> "joined";
             case LATE_FOR_RESULT -> "processed";

@@ -106,7 +106,7 @@ class PipelineFileIT {
         assertThat(run.err())
                 .contains(
                         "49 of 50",
-                        "A grace period of 90 days would have kept 99.9 % of them",
+                        "A grace period of 90 days would have kept them",
                         "To calculate the results again, use `splashdam recalculate FILE`");
 
         CommandRun again = CommandRun.of("recalculate", file, "--embedded", data, "--close-windows");

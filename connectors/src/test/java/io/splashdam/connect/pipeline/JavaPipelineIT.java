@@ -245,7 +245,8 @@ class JavaPipelineIT {
                             "). An earlier run has closed their windows. Unless it used RunOptions.closeWindows() or endInput(),")
                     .hasMessageContaining("To calculate the results again, use `pipeline.recalculate()`");
             assertThat(pipeline.app("hours").droppedRecords().toString())
-                    .contains("If that run used RunOptions.closeWindows() or endInput(), omit it");
+                    .contains("closed by an earlier run. To count them, use")
+                    .doesNotContain("closeWindows");
         }
     }
 

@@ -80,7 +80,7 @@ public final class Refusals {
                 PipelineException.Reason.INCOMPLETE,
                 "the results are incomplete. " + String.join(".\n", losses) + ".\n"
                         + (obstacles.isEmpty() ? "" : describe(obstacles))
-                        + "Later runs fail too, until you recalculate or accept the results. "
+                        + "Later runs fail too. "
                         + answers(List.of(), obstacles));
     }
 

@@ -49,7 +49,9 @@ public final class Lateness {
         if (total == 0) {
             return "The grace period or history is too short for them";
         }
-        String grace = " grace period of " + covering(total * KEPT_SHARE).text + " would have kept 99.9 % of them";
+        Limit needed = covering(total * KEPT_SHARE);
+        String kept = needed.equals(covering(total)) ? "them" : "99.9 % of them";
+        String grace = " grace period of " + needed.text + " would have kept " + kept;
         // The end of the input closes the last windows whatever their grace period is.
         return closedAtStart.get() > total / 2
                 ? "An earlier run has closed their windows. Unless it used " + Remedy.CLOSING_OPTION + ", a" + grace

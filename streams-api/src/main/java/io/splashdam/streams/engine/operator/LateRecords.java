@@ -169,8 +169,7 @@ public final class LateRecords {
     /** @param origin null if watermarks are in use */
     private String remedy(Cause cause, @Nullable Origin origin) {
         if (endMs <= closedAtStartMs) {
-            return "To count them, use " + Remedy.RECALCULATE_OR_RESET + ". If that run used " + Remedy.CLOSING_OPTION
-                    + ", omit it from now on";
+            return "To count them, use " + Remedy.RECALCULATE_OR_RESET;
         }
         TopicPartition read = origin == null ? null : origin.read();
         if (cause == Cause.LATE_PARTITION_BEHIND
