@@ -153,6 +153,20 @@ class HistoryIT extends ShopFixture {
         assertThat(revenue()).containsExactly("Bergen,200", "Oslo,100", "Oslo,101");
     }
 
+    @Test
+    void adviceToRereadChangedRowsEndsWhenItIsFollowed() throws Exception {
+        exportDays(0, 1);
+        run(fed(SHOP));
+        Path shops = input.directory.resolve("shops.csv");
+        Files.writeString(shops, Files.readString(shops).replace("s1,Oslo", "s1,Bodo"));
+        assertThat(run(fed(SHOP)).toString()).contains("rows apply from now on");
+
+        PipelineSummary summary =
+                recalculate(fed(SHOP), new RecalculateOptions().reread("shops").allow("source.shops"));
+
+        assertThat(summary.toString()).contains("source.shops: 3 read").doesNotContain("from now on");
+    }
+
     /** With the time of the wall clock, the rows would let a replay read all later orders partition by partition. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -89,8 +89,9 @@ final class RunFindings {
 
     PipelineSummary addTo(PipelineSummary own) {
         List<Difference> shown = new ArrayList<>(newChanges);
+        // The rows of a source that a recalculation has read again apply to all events.
         own.connectors().stream()
-                .filter(each -> each.records() > 0)
+                .filter(each -> each.records() > 0 && !recalculation.parts().contains("source." + each.name()))
                 .flatMap(each -> Stream.ofNullable(updatedLookups.get(each.name())))
                 .forEach(shown::add);
         shown.addAll(differences);
