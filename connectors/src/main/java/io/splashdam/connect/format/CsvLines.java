@@ -239,10 +239,11 @@ public record CsvLines(
     }
 
     private BadFormat wrongCount(int fields, int columns) {
+        String ofSeparator = columns == 1 ? "check csv.separator" : "quote fields that contain the separator";
         String remedy = fields < columns
                 ? "to fill short rows with nulls, set csv.null.padding=true"
                         + PipelineRemedies.inJava("withNullPadding")
-                : "check csv.separator, or set csv.skip if the file begins with a title"
+                : ofSeparator + ", or set csv.skip if the file begins with a title"
                         + PipelineRemedies.inJava("withSkippedLines");
         return new BadFormat("has " + fields + " fields, but "
                 + (names.isEmpty() ? "the header names " : "csv.names has ") + columns + "; " + remedy);

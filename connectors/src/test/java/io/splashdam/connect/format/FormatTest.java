@@ -75,6 +75,10 @@ class FormatTest {
     void whatIsNotCsvIsRejectedWithTheReason() {
         assertThatThrownBy(() -> csv("7,Ann"))
                 .hasMessageContainingAll("has 2 fields, but the header names 3", "csv.null.padding");
+        assertThatThrownBy(() -> csv("7,Smith, Ann,x"))
+                .hasMessageContaining("has 4 fields, but the header names 3; quote fields that contain the separator");
+        assertThatThrownBy(() -> CsvLines.of(null).parse(bytes("7;1,50"), List.of("id;price")))
+                .hasMessageContaining("check csv.separator");
         assertThatThrownBy(() -> csv("7,\"Ann,x")).hasMessage("column 3: the quote is never closed");
         assertThatThrownBy(() -> csv("7,\"Ann\"x,y"))
                 .hasMessage("column 8: expected a separator after the closing quote");
