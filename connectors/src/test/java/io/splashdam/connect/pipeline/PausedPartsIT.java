@@ -20,6 +20,7 @@ import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Sink;
 import io.splashdam.pipeline.connector.SinkRecord;
+import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
@@ -41,6 +42,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -440,6 +442,43 @@ class PausedPartsIT {
             awaitRow("rum", "at 9");
             assertThat(read("shop-dead-letters")).containsExactly("milk,1,2");
         }
+    }
+
+    @Test
+    void pausesAtAnUnreadableLineAndAtItsCorrectionNameTheRemedyThatWorks() throws Exception {
+        Path orders = Files.writeString(temp.resolve("orders.csv"), "shop,cents\ns1,1\n");
+        PipelineBuilder shop =
+                shop("a").source("orders", DataFiles.mirror(orders).as(CsvLines.of("shop")));
+        try (LogCapture log = new LogCapture();
+                Pipeline service = started(shop)) {
+            Files.writeString(orders, "s1,abc\n", StandardOpenOption.APPEND);
+            assertThat(awaitLine(log, "app.sums is paused"))
+                    .containsSubsequence("To process it, stop the service, correct the file", "reread(\"orders\")")
+                    .doesNotContain("When the cause is removed");
+
+            Files.writeString(orders, "shop,cents\ns1,1\ns1,20\n");
+            assertThat(awaitLine(log, "source.orders is paused"))
+                    .contains("orders.csv was edited")
+                    .endsWith("Stop the service first.");
+            assertThat(service.paused()).hasSize(2);
+        }
+
+        try (Pipeline pipeline = shop.build(Embedded.on(splashdam))) {
+            pipeline.recalculate(new RecalculateOptions().reread("orders"));
+            pipeline.run();
+            assertThat(pipeline.app("sums").store("sums").get("all")).isEqualTo(21L);
+        }
+    }
+
+    private static String awaitLine(LogCapture log, String text) {
+        return await().atMost(SOON)
+                .until(
+                        () -> log.text()
+                                .lines()
+                                .filter(line -> line.contains(text))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     private static PausedPart awaitPaused(Pipeline pipeline) {

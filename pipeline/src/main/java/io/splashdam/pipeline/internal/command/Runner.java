@@ -5,7 +5,6 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
-import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
 import io.splashdam.pipeline.internal.pause.RecordFailure;
@@ -190,11 +189,8 @@ final class Runner {
             if (failure == null) {
                 return e;
             }
-            List<String> sources = definition.graph().writersOf(failure.topic()).stream()
-                    .filter(Part::isSource)
-                    .map(Part::id)
-                    .toList();
-            return new PipelineException(Reason.FAILED, message + ". " + failure.remedies(sources), e.getCause());
+            return new PipelineException(
+                    Reason.FAILED, message + ". " + failure.remedies(definition.graph()), e.getCause());
         }
 
         private boolean runAndClose(Goal goal, Consumer<PipelineRun> beforeStart) throws InterruptedException {

@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.internal.pause;
 
+import io.splashdam.pipeline.internal.graph.PartGraph;
+import io.splashdam.pipeline.internal.remedy.EditedInputException;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.metrics.ThisProcess;
 import io.splashdam.streams.engine.operator.FailedRecord;
@@ -40,15 +42,24 @@ record Pause(
     }
 
     /** Returns the sentences that say how the part continues. */
-    String remedy() {
+    String remedy(PartGraph parts) {
         if (isTemporary) {
             return "It tries again without a limit";
         }
-        String skip = record == null
-                ? ""
-                : "To move the record to topic " + part.deadLetterTopic() + " and continue, use the console or "
-                        + PipelineRemedies.SKIP + ". ";
-        return skip + "When the cause is removed, use " + PipelineRemedies.RESUME + ", or start again";
+        if (failure instanceof EditedInputException) {
+            return "Stop the service first";
+        }
+        String resume = "When the cause is removed, use " + PipelineRemedies.RESUME + ", or start again";
+        if (record == null) {
+            return resume;
+        }
+        // The topic keeps an unreadable line, so it would fail again after a correction of its file.
+        String correction = RecordFailure.of(part, record, cause, FailedRecord.isUnreadable(failure))
+                .correctionOfFile(parts)
+                .map(steps -> "To process it, stop the service, correct " + steps)
+                .orElse(resume);
+        return "To move the record to topic " + part.deadLetterTopic() + " and continue, use the console or "
+                + PipelineRemedies.SKIP + ". " + correction;
     }
 
     PauseLog.Entry entry() {

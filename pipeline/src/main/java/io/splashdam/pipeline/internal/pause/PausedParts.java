@@ -6,6 +6,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
+import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.task.ConnectRunner;
@@ -42,6 +43,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     private static final Logger log = LoggerFactory.getLogger(PausedParts.class);
     private static final long CHECK_MS = 1_000;
 
+    private final PartGraph parts;
     private final String pipelineId;
     private final SkipLog skips;
     private final PauseLog pauseLog;
@@ -59,8 +61,9 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     private volatile boolean isOpen;
 
     /** @param skip the text in the errors of the records that are skipped, or null */
-    public PausedParts(String pipelineId, LogClient logClient, @Nullable String skip, InstantSource clock) {
-        this.pipelineId = pipelineId;
+    public PausedParts(PartGraph parts, LogClient logClient, @Nullable String skip, InstantSource clock) {
+        this.parts = parts;
+        this.pipelineId = parts.id();
         var records = new PipelineRecords(logClient, pipelineId);
         this.skips = new SkipLog(logClient, records);
         this.pauseLog = new PauseLog(records, this::here, this::resumeHere);
@@ -208,9 +211,9 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         }
     }
 
-    private static void report(Pause pause) {
+    private void report(Pause pause) {
         String line = pause.part().name() + " is paused: " + pause.cause().replaceFirst("\\.$", "") + ". "
-                + pause.remedy() + ".";
+                + pause.remedy(parts) + ".";
         if (pause.record() != null || pause.failure() instanceof IOException) {
             log.error(line);
             log.debug("The stack of this failure", pause.failure());

@@ -1,8 +1,11 @@
 package io.splashdam.pipeline.internal.pause;
 
+import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.operator.FailedRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -37,27 +40,32 @@ public record RecordFailure(Kind kind, String topic, String place, String error)
         return new RecordFailure(isConnector ? Kind.CONNECTOR : inApplication, record.topic(), place, error);
     }
 
-    /**
-     * Returns a sentence for the command line, without a final period.
-     *
-     * @param sources the names of the sources that write {@link #topic}
-     */
-    public String remedies(List<String> sources) {
+    /** Returns a sentence for the command line, without a final period. */
+    public String remedies(PartGraph parts) {
         // A place without a number, such as "In a punctuation", is the same for several records.
         String records = place.chars().anyMatch(Character::isDigit) ? "this record" : "such records";
-        return correction(sources) + ", or skip " + records + " with --skip '" + place.replace("'", "'\\''") + "'";
+        return correction(parts) + ", or skip " + records + " with --skip '" + place.replace("'", "'\\''") + "'";
     }
 
-    private String correction(List<String> sources) {
+    private String correction(PartGraph parts) {
         return switch (kind) {
             case FUNCTION -> "Correct the code";
             case CONNECTOR -> "Remove the cause";
-            case SERDE ->
-                sources.isEmpty() || !LINE.matcher(place).matches()
-                        ? "Correct the class or serde in Consumed"
-                        : "Correct the file or its format" + nullTexts() + " and use "
-                                + PipelineRemedies.reread(sources.size() == 1 ? sources.get(0) : "SOURCE");
+            case SERDE -> "Correct " + correctionOfFile(parts).orElse("the class or serde in Consumed");
         };
+    }
+
+    /** Returns the words that follow "correct", if the record is a line of a file that an application cannot read. */
+    Optional<String> correctionOfFile(PartGraph parts) {
+        List<String> sources = parts.writersOf(topic).stream()
+                .filter(Part::isSource)
+                .map(Part::id)
+                .toList();
+        if (kind != Kind.SERDE || sources.isEmpty() || !LINE.matcher(place).matches()) {
+            return Optional.empty();
+        }
+        return Optional.of("the file or its format" + nullTexts() + " and use "
+                + PipelineRemedies.reread(sources.size() == 1 ? sources.getFirst() : "SOURCE"));
     }
 
     private String nullTexts() {

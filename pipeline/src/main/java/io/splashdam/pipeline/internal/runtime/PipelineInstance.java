@@ -118,8 +118,7 @@ public final class PipelineInstance implements AutoCloseable {
                 ? parts.applications().get(0).config().originals()
                 : clientSettings;
         this.connectors = new ConnectRunner(parts.id(), limitedLog(), registry);
-        this.paused =
-                new PausedParts(parts.id(), logClient, definition.settings().skip(), InstantSource.system());
+        this.paused = new PausedParts(parts, logClient, definition.settings().skip(), InstantSource.system());
         this.expiry = new TopicExpiry(parts, logClient, InstantSource.system());
         connectors.onChange(signals::onChange);
         apps.forEach(app -> app.describeInput(this::isInputComplete, paused::isService));

@@ -7,6 +7,7 @@ public final class DirectoryInUseException extends IOException {
     private static final long serialVersionUID = 1L;
 
     DirectoryInUseException(Object directory) {
-        super("data=" + directory + " is in use by another broker: stop that one, or choose another directory");
+        super("data=" + directory
+                + " is in use by another broker or pipeline: stop that one, or choose another directory");
     }
 }
