@@ -29,7 +29,8 @@ final class DelaysDemo {
               flights.csv, airlines.csv    two sources read real flights, some listed twice, and the airlines' names
                   |
               clean     deduplicate        removes the repeated flights
-                  |     filter             keeps the delayed ones, which then get the name of their airline
+                  |     filter             keeps the delayed ones
+                  |     join               adds the name of the airline to each flight
                   v
               delays                       a topic between the two applications (app.clean and app.rank)
                   |
@@ -37,9 +38,10 @@ final class DelaysDemo {
                   |     topPerWindow       makes one list of the top 3 for each airport and day
                   |     flatMapValues      splits each list into its 3 rows
                   v
-              ranking                      a topic, which a sink (an output) copies to temporary files
+              ranking                      a topic, which a sink (an output) copies to files that the demo prints
 
-            The first table shows how many records went in and out of each step, and why the numbers differ.
+            These are the counts of records. The application clean reads those of both sources.
+            The table lists the steps that have changed the number of records, and says why.
 
             """;
 

@@ -28,7 +28,7 @@ record RevenueJob(String name, String title, String mainClass) implements Pipeli
     static final RevenueJob WITHOUT_WINDOWS = new RevenueJob("sums", "First pipeline", "Sums");
 
     /** The same program with a window for each day. */
-    static final RevenueJob WITH_WINDOWS = new RevenueJob("revenue", "Form with windows", "Revenue");
+    static final RevenueJob WITH_WINDOWS = new RevenueJob("revenue", "Variant with windows", "Revenue");
 
     private static final ZoneId ZONE = ZoneId.of("Europe/Oslo");
     private static final int MAX_SHOPS = 10_000;
