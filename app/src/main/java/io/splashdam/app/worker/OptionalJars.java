@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /** Loads a part of the folder {@code connect/} apart from the jars of the process, which plugins must not see. */
 public enum OptionalJars {
@@ -47,6 +48,8 @@ public enum OptionalJars {
 
     /** Returns a new class loader for the jars. */
     public ClassLoader loader() {
+        // The logger reads its settings once, through the context class loader. This one would not find them.
+        var _ = LoggerFactory.getILoggerFactory();
         ClassLoader shared = new ClassLoader(ClassLoader.getPlatformClassLoader()) {
             @Override
             protected Class<?> findClass(String name) throws ClassNotFoundException {
