@@ -64,10 +64,8 @@ public final class JournalScan {
     /** Scans the journal for the entries after {@code covered}. */
     public static JournalScan read(Disk disk, JournalEntry.Origin origin, long covered) throws IOException {
         JournalScan scan = new JournalScan(disk, origin, covered);
-        for (String name : disk.list(JournalFiles.DIRECTORY)) {
-            if (name.endsWith(JournalFiles.ENDING)) {
-                scan.scan(name);
-            }
+        for (int index : fileIndexes(disk)) {
+            scan.scan(index);
         }
         scan.lastForced = LastHeader.read(disk, origin);
         if (scan.lastForced != null) {
@@ -76,20 +74,34 @@ public final class JournalScan {
         return scan;
     }
 
-    /** Returns the id of the journal according to its last or first entry, or {@code otherwise} if it has none. */
+    /** Returns the id of the journal according to any valid header, or {@code otherwise} if it has none. */
     public static long findJournalId(Disk disk, long otherwise) throws IOException {
-        for (String path : List.of(LastHeader.PATH, JournalFiles.path(0))) {
-            ByteBuffer bytes = LogFiles.read(disk, path);
-            if (JournalEntry.isHeaderValid(bytes, 0)) {
-                return bytes.getLong(JournalEntry.JOURNAL_ID_AT);
+        ByteBuffer copy = LogFiles.read(disk, LastHeader.PATH);
+        if (JournalEntry.isHeaderValid(copy, 0)) {
+            return copy.getLong(JournalEntry.JOURNAL_ID_AT);
+        }
+        for (int index : fileIndexes(disk)) {
+            ByteBuffer bytes = LogFiles.read(disk, JournalFiles.path(index));
+            for (int at = 0; at + JournalEntry.HEADER_BYTES <= bytes.limit(); at += Journal.ALIGNMENT_BYTES) {
+                var claimed = new JournalEntry.Origin(
+                        bytes.getLong(at + JournalEntry.JOURNAL_ID_AT), bytes.getLong(at + JournalEntry.GENERATION_AT));
+                if (JournalEntry.decode(bytes, at, new JournalEntry.EntryPosition(index, at), claimed) != null) {
+                    return claimed.journalId();
+                }
             }
         }
         return otherwise;
     }
 
-    private void scan(String name) throws IOException {
-        int index = Integer.parseInt(name.substring(0, name.indexOf('.')));
-        ByteBuffer bytes = LogFiles.read(disk, JournalFiles.DIRECTORY + '/' + name);
+    private static List<Integer> fileIndexes(Disk disk) throws IOException {
+        return disk.list(JournalFiles.DIRECTORY).stream()
+                .filter(name -> name.endsWith(JournalFiles.ENDING))
+                .map(name -> Integer.parseInt(name.substring(0, name.indexOf('.'))))
+                .toList();
+    }
+
+    private void scan(int index) throws IOException {
+        ByteBuffer bytes = LogFiles.read(disk, JournalFiles.path(index));
         int step = Journal.ALIGNMENT_BYTES;
         for (int at = 0; at + JournalEntry.HEADER_BYTES <= bytes.limit(); at += step) {
             if (bytes.getInt(at) == JournalEntry.MAGIC

@@ -39,7 +39,7 @@ class ClusterSimulationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1_766, 4_556, 6_523, 9_132, 14_197})
+    @ValueSource(longs = {1_766, 3_598, 4_556, 6_523, 9_132, 14_197})
     void theInvariantsHoldForSeedsThatHaveFoundDefects(long seed) {
         assertThat(simulation.run(seed).counts()).containsKey("partition protected");
     }

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.log.disk.LogFiles;
+import io.splashdam.broker.log.journal.JournalScan;
 import io.splashdam.broker.log.journal.LastHeader;
 import io.splashdam.broker.simulation.DiskDamage;
 import io.splashdam.broker.simulation.SimulatedDisk;
@@ -137,6 +138,22 @@ class DamageHistoriesTest {
         disk(script).flip("splashdam.properties", text.indexOf("checksum"), 1);
         disk(script).flip("splashdam.properties", text.indexOf("node.id"), 1);
 
+        assertNothingLost(script);
+    }
+
+    /** With a new id, the node would ignore all entries, and would not know that it has lost their records. */
+    @Test
+    void aRebuiltIdentityKeepsTheJournalIdAlthoughTheFirstEntryIsDamaged() throws IOException {
+        Script script = script(Map.of());
+        script.commit(KEYS);
+        script.fail(1, KILL);
+        long journalId = JournalScan.findJournalId(disk(script), 0);
+
+        disk(script).lose("splashdam.properties");
+        disk(script).lose(LastHeader.PATH);
+        disk(script).flip("journal/00.journal", 0, 1);
+
+        assertThat(JournalScan.findJournalId(disk(script), 0)).isNotZero().isEqualTo(journalId);
         assertNothingLost(script);
     }
 
