@@ -54,7 +54,7 @@ class ArchitectureTest {
             Set.of("log.journal"),
             Set.of("log"),
             Set.of("log.segment"),
-            Set.of("supervision", "backup"),
+            Set.of("supervision", "backup", "migration"),
             Set.of(
                     "log.disk",
                     "compaction",

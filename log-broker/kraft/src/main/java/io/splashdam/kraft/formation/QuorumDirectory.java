@@ -8,6 +8,7 @@ import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointFile;
 import io.splashdam.broker.log.journal.JournalFiles;
+import io.splashdam.broker.migration.DirectoryMigration;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.kraft.storage.Fields;
 import io.splashdam.kraft.storage.MetadataFiles;
@@ -101,6 +102,8 @@ public final class QuorumDirectory implements AutoCloseable {
                         + ": choose that node id, or another directory");
             }
             identity = stored;
+            DirectoryMigration.raise(disk, IDENTITY);
+            DirectoryMigration.raise(disk, COPY);
             restoreCopies();
         }
         if (!identity.isMember()) {

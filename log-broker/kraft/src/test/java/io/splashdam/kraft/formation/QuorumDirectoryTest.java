@@ -1,5 +1,6 @@
 package io.splashdam.kraft.formation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import io.splashdam.broker.log.LogDirectoryConfig;
 import io.splashdam.broker.log.directory.LogDirectory;
 import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.record.CheckedText;
 import io.splashdam.kraft.storage.MetadataFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QuorumDirectoryTest {
     private static final NodeIdentity MEMBER = FormationTest.member(1, "a");
@@ -111,6 +115,43 @@ class QuorumDirectoryTest {
         assertThat(load(1)).isEqualTo(MEMBER);
 
         assertThat(file).hasContent(sound);
+    }
+
+    /** One file has format 2 after a kill during the migration, and both have it before. */
+    @ParameterizedTest
+    @ValueSource(strings = {"node.properties", "node.properties.copy", "node.properties node.properties.copy"})
+    void startRaisesFormat2AndReadersKeepIt(String names) throws Exception {
+        String current = Files.readString(root.resolve(QuorumDirectory.IDENTITY));
+        for (String name : names.split(" ")) {
+            Path file = Files.writeString(root.resolve("quorum").resolve(name), inFormat2(current));
+            QuorumDirectory.ofStoppedNode(disk).close();
+            assertThatThrownBy(() -> load(2)).hasMessageContaining("belongs to node.id=1");
+            assertThat(file).hasContent(inFormat2(current));
+        }
+
+        assertThat(load(1)).isEqualTo(MEMBER);
+
+        assertThat(root.resolve(QuorumDirectory.IDENTITY)).hasContent(current);
+        assertThat(root.resolve(QuorumDirectory.IDENTITY + ".copy")).hasContent(current);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3, 6})
+    void damagedVersionOfFormat2IsRepaired(int damaged) throws Exception {
+        Path file = root.resolve(QuorumDirectory.IDENTITY);
+        String current = Files.readString(file);
+        Files.writeString(root.resolve(QuorumDirectory.IDENTITY + ".copy"), inFormat2(current));
+        Files.writeString(file, inFormat2(current).replace("format.version=2", "format.version=" + damaged));
+
+        assertThat(load(1)).isEqualTo(MEMBER);
+
+        assertThat(file).hasContent(current);
+    }
+
+    private static String inFormat2(String content) {
+        String lines = content.substring(0, content.indexOf(CheckedText.KEY));
+        return UTF_8.decode(CheckedText.encode(lines.replace("format.version=3", "format.version=2")))
+                .toString();
     }
 
     @Test

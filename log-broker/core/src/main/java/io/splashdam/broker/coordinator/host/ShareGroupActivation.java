@@ -21,7 +21,8 @@ public final class ShareGroupActivation {
     private static final Outcome DONE = new Outcome(ErrorCode.NONE, "", null);
     private static final Outcome DISABLED = new Outcome(
             ErrorCode.UNSUPPORTED_VERSION,
-            "Share groups are disabled in this cluster. Set the feature share.version to 1.",
+            "Share groups are disabled in this cluster. Enable them with"
+                    + " 'kafka-features.sh --bootstrap-server HOST:PORT upgrade --feature share.version=1'.",
             null);
 
     private final Supplier<ClusterImage> images;
@@ -39,8 +40,11 @@ public final class ShareGroupActivation {
     /** Must complete without an error before a share group is created or joined. The error is one for that request. */
     public CompletionStage<Outcome> ensure() {
         ClusterImage image = images.get();
-        if (!image.allowsShareGroups() || image.topic(ClusterImage.SHARE_STATE_TOPIC) != null) {
-            return CompletableFuture.completedFuture(image.allowsShareGroups() ? DONE : DISABLED);
+        if (!image.allowsShareGroups()) {
+            return CompletableFuture.completedFuture(reported(DISABLED));
+        }
+        if (image.topic(ClusterImage.SHARE_STATE_TOPIC) != null) {
+            return CompletableFuture.completedFuture(DONE);
         }
         CompletableFuture<Outcome> next = new CompletableFuture<>();
         CompletableFuture<Outcome> current = attempt.updateAndGet(last -> last.isDone() ? next : last);
@@ -60,7 +64,7 @@ public final class ShareGroupActivation {
     /** Logs a refusal, because clients do not show its message. */
     private static Outcome reported(Outcome outcome) {
         if (!outcome.isDone()) {
-            log.warn("Cannot create the first share group: {}", outcome.message());
+            log.warn("Cannot create or join a share group: {}", outcome.message());
         }
         return outcome;
     }

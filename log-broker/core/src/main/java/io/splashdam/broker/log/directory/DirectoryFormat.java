@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Checks {@code format.version}, which covers all files of a data directory, including {@code quorum/}. */
 public final class DirectoryFormat {
@@ -24,16 +25,18 @@ public final class DirectoryFormat {
 
     private DirectoryFormat() {}
 
-    /** Fails if the directory has another format. Must be called before anything is repaired or written. */
+    /** Fails if the directory has a format that this release does not read. Must be called before anything is repaired or written. */
     public static void check(Disk disk) throws IOException {
         for (String path : FILES) {
             Matcher version = VERSION.matcher(UTF_8.decode(LogFiles.read(disk, path)));
             if (version.find()) {
                 String found = version.group();
-                // If the checksum is that of our version, the number is merely damaged. Any other mismatch may be
-                // part of the other format.
-                String repaired = version.replaceFirst(String.valueOf(FormatVersion.DATA_DIRECTORY.current()));
-                boolean isDamaged = CheckedText.decode(UTF_8.encode(repaired)) != null;
+                // If the checksum is that of a readable version, the number is merely damaged. Any other mismatch may
+                // be part of the other format.
+                FormatVersion format = FormatVersion.DATA_DIRECTORY;
+                boolean isDamaged = IntStream.rangeClosed(format.oldest(), format.current())
+                        .mapToObj(readable -> version.replaceFirst(String.valueOf(readable)))
+                        .anyMatch(text -> CheckedText.decode(UTF_8.encode(text)) != null);
                 if (!isDamaged) {
                     check(disk, found);
                 }

@@ -9,6 +9,7 @@ import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.journal.CheckpointFile;
 import io.splashdam.broker.log.journal.JournalScan;
+import io.splashdam.broker.migration.DirectoryMigration;
 import io.splashdam.broker.record.CheckedText;
 import java.io.IOException;
 import java.io.StringReader;
@@ -44,7 +45,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
         }
     }
 
-    /** Reads the file, or creates it if the directory is new. A node of a cluster also rebuilds a damaged one. */
+    /** Reads and migrates the file, or creates it if the directory is new. A node of a cluster also rebuilds a damaged one. */
     static DirectoryIdentity of(Disk disk, LogDirectoryConfig config, RandomGenerator random) throws IOException {
         ByteBuffer bytes = LogFiles.read(disk, FILE);
         String text = StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
@@ -54,6 +55,7 @@ record DirectoryIdentity(String clusterId, int nodeId, long journalId, boolean i
             if (!isIntact) {
                 throw damaged("the checksum does not match");
             }
+            DirectoryMigration.raise(disk, FILE);
             return config.isReplicated() && !stored.isReplicated
                     ? stored.replicated().write(disk)
                     : stored;

@@ -131,10 +131,10 @@ class FaultTest {
         new LogFixture(new FileDisk(root), LogFixture.FSYNC).directory.close();
         Files.write(
                 root.resolve("splashdam.properties"),
-                CheckedText.encode("format.version=2\n").array());
+                CheckedText.encode("format.version=1\n").array());
         assertThatThrownBy(() -> new LogFixture(new FileDisk(root), LogFixture.FSYNC))
                 .isInstanceOf(DirectoryUnusableException.class)
-                .hasMessageContainingAll("format version 2", "reads only 3", "use the older version");
+                .hasMessageContainingAll("format version 1", "reads 2 or newer", "use the older version");
     }
 
     @Test
