@@ -34,11 +34,15 @@ final class Page {
         this.path = path;
     }
 
+    /** Returns the examples of a page, ready to run. */
     static List<Example> examples(Path path) throws IOException {
-        String text = Files.readString(path).replace("\r", "");
-        if (text.contains(COMMANDS)) {
-            text = withFreePorts(text);
-        }
+        String text = Files.readString(path);
+        return parse(path, text.contains(COMMANDS) ? withFreePorts(text) : text);
+    }
+
+    /** Returns the examples as the content of a page shows them. */
+    static List<Example> parse(Path path, String content) {
+        String text = content.replace("\r", "");
         Page page = new Page(path);
         for (Matcher part = PART.matcher(text); part.find(); ) {
             page.add(part, 1 + (int) text.substring(0, part.start()).lines().count());

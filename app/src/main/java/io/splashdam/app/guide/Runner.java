@@ -31,9 +31,12 @@ final class Runner {
         }
         List<Example> examples = new ArrayList<>();
         for (String page : pages) {
-            String[] parts = page.split("(?<=\\.md)#", 2);
+            // A page may be followed by #SECTION, or by #LINE for one example.
+            String[] parts = page.split("(?<=\\.md|\\.examples)#", 2);
             Page.examples(Path.of(parts[0])).stream()
-                    .filter(each -> parts.length == 1 || each.section().equals(parts[1]))
+                    .filter(each -> parts.length == 1
+                            || each.section().equals(parts[1])
+                            || String.valueOf(each.line()).equals(parts[1]))
                     .forEach(examples::add);
         }
         Path classes = compile(examples);
