@@ -10,10 +10,12 @@ import io.splashdam.broker.coordinator.group.share.ShareGroupDescription;
 import io.splashdam.broker.coordinator.routing.ShareOffsets;
 import io.splashdam.broker.coordinator.share.SharePartitionKey;
 import io.splashdam.broker.local.GroupOffsets.Committed;
+import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.partition.Partition;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +158,26 @@ record EmbeddedLogAdmin(Broker broker) implements LogAdmin {
         offsets.forEach((partition, offset) -> broker.client()
                 .deleteRecordsBefore(partition.topic(), partition.partition(), offset)
                 .join());
+        // The leaders of a cluster have done this before they respond.
+        if (!broker.image().isCluster()) {
+            persistStartOffsets(offsets.keySet());
+        }
+    }
+
+    /** Records that a crash brings back would count twice beside their copies. */
+    private void persistStartOffsets(Set<TopicPartition> partitions) {
+        Set<PartitionLog> logs = broker.partitions().all().stream()
+                .filter(each -> partitions.contains(new TopicPartition(each.topic(), each.number())))
+                .map(Partition::log)
+                .collect(Collectors.toSet());
+        try {
+            if (!broker.directory().persistStartOffsets(logs).isEmpty()) {
+                throw new IOException("the disk has failed");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "The deletion of records in " + partitions + " cannot be stored: " + e.getMessage(), e);
+        }
     }
 
     @Override

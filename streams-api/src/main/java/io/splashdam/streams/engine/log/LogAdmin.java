@@ -44,7 +44,7 @@ public interface LogAdmin {
 
     void deleteTopics(Set<String> topics);
 
-    /** Deletes the records before these offsets. The cleanup policy of their topics must include {@code delete}. */
+    /** Deletes the records before these offsets, so that a crash does not bring them back. The cleanup policy of their topics must include {@code delete}. */
     void deleteRecords(Map<TopicPartition, Long> offsets);
 
     /** Creates a topic that may just have been deleted. */
