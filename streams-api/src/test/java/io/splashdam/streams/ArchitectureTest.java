@@ -66,6 +66,7 @@ class ArchitectureTest {
             Set.of("engine.query"),
             Set.of("engine.app", "engine.testing"),
             Set.of("engine.group", "engine.localstate", "engine.monitor"),
+            Set.of("engine.migration"),
             Set.of("engine.changes"),
             Set.of("engine.settings"),
             Set.of("engine.kafka"),

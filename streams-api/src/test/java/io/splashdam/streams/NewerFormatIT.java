@@ -87,10 +87,10 @@ class NewerFormatIT {
     @Test
     void olderTopicIsRefused() {
         rig.create("app-store-definitions");
-        rig.lines.writeByKey("app-store-definitions", "@format", "2");
+        rig.lines.writeByKey("app-store-definitions", "@format", "1");
 
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count))
-                .hasMessageContainingAll("format version 2", "reads only 4", "another id");
+                .hasMessageContainingAll("format version 1", "reads 2 or newer", "another id");
     }
 
     @Test

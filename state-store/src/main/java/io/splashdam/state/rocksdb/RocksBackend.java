@@ -9,6 +9,7 @@ import io.splashdam.state.StoreFormat;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
+import io.splashdam.state.migration.FormerStoreFormats;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -185,7 +186,9 @@ public final class RocksBackend implements StateBackend {
     }
 
     private void checkStoreFormat(int store, StoreFormat expected, StoreFormat stored) {
-        StoreFormat.Compatibility compatibility = expected.compatibilityWith(stored);
+        StoreFormat.Compatibility compatibility = FormerStoreFormats.isReplaced(stored, expected)
+                ? StoreFormat.Compatibility.RESTORE_REQUIRED
+                : expected.compatibilityWith(stored);
         StoreSpec spec = specs.get(store);
         if (expected.losesSourceTopicOf(stored)
                 && (!spec.isLogged() || spec.shape().isExpiring())) {

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.changes.SeparateApplications;
 import io.splashdam.streams.engine.changes.StateNames;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.migration.ApplicationMigration;
 import io.splashdam.streams.engine.plan.Catalog;
 import io.splashdam.streams.engine.plan.Draft;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -79,7 +80,7 @@ final class Planning {
     }
 
     /**
-     * Plans a start, and compares the plan with the state. Changes nothing.
+     * Plans a start, and compares the plan with the state. Changes nothing, except that it migrates an earlier format.
      *
      * @param planned the numbers of partitions of topics that count as existing
      * @throws StartFailure if the application cannot run
@@ -228,6 +229,10 @@ final class Planning {
         logClient.retain();
         try (logClient) {
             EarlierRuns read = EarlierRuns.read(declared, settings, logClient);
+            if (ApplicationMigration.isDue(read.entries())) {
+                new ApplicationMigration(logClient, settings.applicationId()).run();
+                read = EarlierRuns.read(declared, settings, logClient);
+            }
             StateNames given = StateNames.of(settings);
             Known found = withNames(read, given.isGiven() ? given : StateNames.recorded(read, declared));
             known = found;

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@link StoredState} of an application from the log. Used once, by one thread. */
-final class StateReader {
+public final class StateReader {
     private static final String CHANGELOG = "-changelog";
 
     /** Matches from the beginning, so that application {@code a} does not claim the topics of {@code a-b}. */
@@ -33,7 +33,7 @@ final class StateReader {
     private @Nullable Map<TopicPartition, Long> offsets;
     private @Nullable Set<String> processed;
 
-    StateReader(LogClient logClient, String applicationId) {
+    public StateReader(LogClient logClient, String applicationId) {
         this.logClient = logClient;
         this.applicationId = applicationId;
     }
@@ -120,7 +120,8 @@ final class StateReader {
                 .anyMatch(end -> end > 0);
     }
 
-    boolean hasUnread(String repartition) {
+    /** Returns true if a repartition topic has records behind the committed offsets. */
+    public boolean hasUnread(String repartition) {
         return ends(ExchangeMode.physical(applicationId, repartition)).entrySet().stream()
                 .anyMatch(end -> end.getValue() > offsets().getOrDefault(end.getKey(), 0L) && hasUnread(end.getKey()));
     }

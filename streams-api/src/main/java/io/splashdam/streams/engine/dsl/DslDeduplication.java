@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.dsl;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.operator.window.Deduplicate;
@@ -18,7 +19,6 @@ import io.splashdam.streams.kstream.KeyValueMapper;
 import io.splashdam.streams.kstream.internals.Arguments;
 import io.splashdam.streams.serde.JsonSerde;
 import java.time.Duration;
-import java.util.function.BiFunction;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
@@ -48,7 +48,7 @@ final class DslDeduplication<K, V> {
     }
 
     KStream<K, V> byId(KeyValueMapper<? super K, ? super V, ?> selector) {
-        OperatorFactory ids = context -> new IdHeader(context, digests(selector));
+        OperatorFactory ids = context -> idHeader(context, selector);
         graph.addProcessor(name + "-id", stream.node, ids.as(OperatorKind.PASS));
         add(repartition("-by-id", name + "-id", new IdPartitioner()), true);
         return new DslStream<>(graph, repartition("-by-key", name, null), how.keySerde(), how.valueSerde(), false);
@@ -56,14 +56,10 @@ final class DslDeduplication<K, V> {
 
     // Operators work on objects, and a record may have no key or no value.
     @SuppressWarnings({"unchecked", "NullAway"})
-    private BiFunction<@Nullable Object, @Nullable Object, byte @Nullable []> digests(
-            KeyValueMapper<? super K, ? super V, ?> selector) {
+    private IdHeader idHeader(OperatorContext context, KeyValueMapper<? super K, ? super V, ?> selector) {
         Serializer<Object> json = JsonSerde.of(Object.class).forKeys().serializer();
         IdDigest digest = new IdDigest(graph::nameOf, value -> json.serialize("", value));
-        return (key, value) -> {
-            Object id = selector.apply((K) key, (V) value);
-            return id == null ? null : digest.of(id);
-        };
+        return new IdHeader(context, (key, value) -> selector.apply((K) key, (V) value), digest);
     }
 
     private String repartition(String suffix, String parent, @Nullable RowPartitioner partitioner) {

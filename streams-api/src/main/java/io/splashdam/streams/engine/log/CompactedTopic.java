@@ -17,6 +17,9 @@ public final class CompactedTopic {
     /** Follows the id of a pipeline in the name of the topic with its own records. The engine uses only partition 0 of it (ADR 222). */
     public static final String PIPELINE_SUFFIX = "-splashdam-records";
 
+    /** The key that {@link #read} adds to definitions of an earlier format. They keep it until they have been migrated. */
+    public static final String EARLIER_FORMAT = "@earlier-format";
+
     private CompactedTopic() {}
 
     /**
@@ -28,8 +31,13 @@ public final class CompactedTopic {
         Map<String, String> values = read(logClient, topic, 0);
         String version = values.remove(FormatVersion.KEY);
         // Only the definitions always have a version, since format 2.
-        boolean isFirst = version == null && !values.isEmpty() && topic.endsWith(EngineConfig.definitionsTopic(""));
+        boolean hasDefinitions = !values.isEmpty() && topic.endsWith(EngineConfig.definitionsTopic(""));
+        boolean isFirst = version == null && hasDefinitions;
         FormatVersion.APPLICATION.check("Topic " + topic, isFirst ? "1" : version, StartFailure::new);
+        if (hasDefinitions
+                && !String.valueOf(FormatVersion.APPLICATION.current()).equals(version)) {
+            values.put(EARLIER_FORMAT, "true");
+        }
         return values;
     }
 
@@ -47,6 +55,15 @@ public final class CompactedTopic {
             values.forEach((key, value) -> output.append(0, row(key, value.toString(), nowMs)));
             writer.commit();
         }
+    }
+
+    /** Adds the format version and some values to a transaction. An empty value deletes its key. */
+    public static void write(OutputTransaction transaction, String topic, int partition, Map<String, String> values) {
+        long nowMs = System.currentTimeMillis();
+        Outputs.TopicOutput output = transaction.topic(topic);
+        // The version must be stored before anything that another version would misread.
+        output.append(partition, row(FormatVersion.KEY, String.valueOf(FormatVersion.APPLICATION.current()), nowMs));
+        values.forEach((key, value) -> output.append(partition, row(key, value, nowMs)));
     }
 
     /** Writes some values to a partition of an existing topic, without a format version. An empty value deletes its key. */
@@ -92,7 +109,7 @@ public final class CompactedTopic {
     }
 
     /** Passes the records from an offset on to a receiver, and closes the reader. Returns the next offset. */
-    static long forEach(ChangelogReader reader, long fromOffset, ChangelogReader.RecordReceiver receiver) {
+    public static long forEach(ChangelogReader reader, long fromOffset, ChangelogReader.RecordReceiver receiver) {
         try (reader) {
             long at = Math.max(fromOffset, reader.beginningOffset());
             while (at < reader.endOffset()) {

@@ -12,8 +12,11 @@ import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.InputHistory;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.log.ResetState;
+import io.splashdam.streams.engine.migration.ApplicationMigration;
+import io.splashdam.streams.engine.migration.ExclusiveMigration;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.Layout;
@@ -31,6 +34,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -204,6 +209,23 @@ public record StoredApplication(LogClient logClient, String id) {
                         && !key.startsWith(StoreDefinitions.LAYOUT + Layout.KEYED)
                         && !needed.contains(key),
                 System.currentTimeMillis());
+    }
+
+    // ---------------------------------------------------------------- migrations
+
+    /** Throws a {@link StartFailure} if the application has an earlier format, and cannot be migrated. */
+    public void expectMigratable() {
+        new ApplicationMigration(logClient, id).expectPossible();
+    }
+
+    /** Gives the application the present format, as its next start would do. */
+    public void migrate() {
+        new ApplicationMigration(logClient, id).run();
+    }
+
+    /** Runs the migration of a pipeline with this id, as {@link ExclusiveMigration} describes it. */
+    public void migrateOnce(BooleanSupplier isDue, Consumer<OutputTransaction> steps) {
+        new ExclusiveMigration(logClient, id, isDue).run(steps);
     }
 
     // ---------------------------------------------------------------- commits

@@ -67,6 +67,16 @@ public final class IdDigest {
         this.json = json;
     }
 
+    /** Returns the function that names a class in stored data. */
+    public Function<Class<?>, String> names() {
+        return names;
+    }
+
+    /** Returns the function that writes a value as JSON. */
+    public Function<Object, byte[]> json() {
+        return json;
+    }
+
     private static MessageDigest newSha256() {
         try {
             return MessageDigest.getInstance("SHA-256");

@@ -4,6 +4,7 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.StatelessOperator;
+import io.splashdam.streams.engine.values.IdDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -19,19 +20,30 @@ public final class IdHeader implements StatelessOperator {
     private static final String KEY = "_sdi";
 
     private final Output output;
-    private final BiFunction<@Nullable Object, @Nullable Object, byte @Nullable []> digests;
+    private final BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> ids;
+    private final IdDigest digest;
+    private BiFunction<IdDigest, Object, byte[]> encoding = IdDigest::of;
 
-    /** @param digests returns the digest for a key and a value, or null if they have no id */
+    /** @param ids returns the id for a key and a value, or null if they have none */
     public IdHeader(
-            OperatorContext context, BiFunction<@Nullable Object, @Nullable Object, byte @Nullable []> digests) {
+            OperatorContext context,
+            BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> ids,
+            IdDigest digest) {
         this.output = context.output();
-        this.digests = digests;
+        this.ids = ids;
+        this.digest = digest;
+    }
+
+    /** Puts other bytes than the digest into the header, because the store has such ids. Returns this operator. */
+    public IdHeader encodingWith(BiFunction<IdDigest, Object, byte[]> other) {
+        encoding = other;
+        return this;
     }
 
     @Override
     public void process(Row in) {
-        Header added =
-                new RecordHeader(KEY, digests.apply(in.key().get(), in.value().get()));
+        Object id = ids.apply(in.key().get(), in.value().get());
+        Header added = new RecordHeader(KEY, id == null ? null : encoding.apply(digest, id));
         if (in.headers().isEmpty()) {
             output.forward(in.withHeaders(List.of(added)));
         } else {
