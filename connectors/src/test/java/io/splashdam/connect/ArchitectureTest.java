@@ -24,6 +24,8 @@ class ArchitectureTest {
         "io.splashdam.connect.internal.parse.."
     };
 
+    private static final String[] FOR_ALL_CONNECTORS = {"..internal.types", "..internal.migration"};
+
     /** Puts the API of a connector and its implementation into one slice. */
     private static final SliceAssignment CONNECTORS = new SliceAssignment() {
         private final Pattern name = Pattern.compile("io\\.splashdam\\.connect\\.(?:internal\\.)?(\\w+).*");
@@ -52,14 +54,14 @@ class ArchitectureTest {
     static final ArchRule connectorsDoNotKnowEachOther = slices().assignedFrom(CONNECTORS)
             .should()
             .notDependOnEachOther()
-            .ignoreDependency(resideInAnyPackage("..internal.types"), resideInAnyPackage("io.splashdam.connect.."))
+            .ignoreDependency(resideInAnyPackage(FOR_ALL_CONNECTORS), resideInAnyPackage("io.splashdam.connect.."))
             .ignoreDependency(
                     resideInAnyPackage("io.splashdam.connect.."),
                     resideInAnyPackage(FORMATS).or(resideInAnyPackage("..internal.table")));
 
     @ArchTest
     static final ArchRule implementationsDoNotKnowTheirApi = noClasses()
-            .that(resideInAnyPackage("..connect.internal..").and(not(resideInAnyPackage("..internal.types"))))
+            .that(resideInAnyPackage("..connect.internal..").and(not(resideInAnyPackage(FOR_ALL_CONNECTORS))))
             .should()
             .dependOnClassesThat(resideInAnyPackage("io.splashdam.connect.*").and(not(resideInAnyPackage(FORMATS))));
 

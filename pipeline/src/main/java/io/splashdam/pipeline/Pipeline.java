@@ -6,6 +6,7 @@ import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineFile;
 import io.splashdam.pipeline.internal.graph.PipelinePicture;
 import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
+import io.splashdam.pipeline.internal.migration.PipelineMigration;
 import io.splashdam.pipeline.internal.move.MoveOperation;
 import io.splashdam.pipeline.internal.pause.PausedParts;
 import io.splashdam.pipeline.internal.recalculate.Choices;
@@ -334,8 +335,10 @@ public final class Pipeline implements AutoCloseable {
 
     private ResetReport whileStopped(Operation operation, SharedOptions options) {
         Consumer<String> receiver = options.progress;
-        ResetReport report = run.whileStopped(
-                instance -> operation.onPipeline(instance, options.timeout, receiver == null ? log::info : receiver));
+        ResetReport report = run.whileStopped(instance -> {
+            PipelineMigration.runIfDue(instance);
+            return operation.onPipeline(instance, options.timeout, receiver == null ? log::info : receiver);
+        });
         if (receiver == null && !operation.isDryRun()) {
             // A note can say that results are lost, and a program may never read the report.
             report.notes().forEach(log::warn);

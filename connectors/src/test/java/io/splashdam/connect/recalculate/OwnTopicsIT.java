@@ -12,6 +12,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
@@ -79,17 +80,18 @@ class OwnTopicsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"revenue-connect-offsets", "revenue-splashdam-provenance"})
-    void topicOfAnEarlierFormatIsRefusedAndNothingIsWritten(String former) {
+    void topicOfAFormatBetweenReleasesIsRefusedAndNothingIsWritten(String former) {
         log.createTopicIfAbsent(former, 1, Map.of("cleanup.policy", "compact"));
+        CompactedTopic.append(log, former, 0, Map.of("@format", "3"), System.currentTimeMillis());
 
         assertThatThrownBy(this::run)
-                .hasMessageContainingAll(former, "format version 3", "use the older version")
+                .hasMessageContainingAll(former, "format version 3", "use the build that wrote it")
                 .isInstanceOfSatisfying(
                         PipelineException.class,
                         e -> assertThat(e.reason()).isEqualTo(PipelineException.Reason.CONFLICT));
 
         assertThat(log.topics()).containsExactly(former);
-        assertThat(log.hasRecords(former)).isFalse();
+        assertThat(CompactedTopic.read(log, former, 0)).isEqualTo(Map.of("@format", "3"));
     }
 
     private void run() throws Exception {

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
+import io.splashdam.pipeline.internal.migration.PipelineMigration;
 import io.splashdam.pipeline.internal.reset.Operation;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
@@ -52,6 +53,7 @@ public final class Maintenance {
         var connect = ConnectOptions.to(String.valueOf(keys.bootstrap()), definition.clientSettings());
         ResetReport report = onLog(keys.embedded(), keys.broker(), connect.withFile(logOptions.clientFile()), log -> {
             try (var instance = new PipelineInstance(definition, log, new RunSignals())) {
+                PipelineMigration.runIfDue(instance);
                 return operation.onPipeline(instance, Duration.ofMillis(timeout.ms()), terminal.err()::println);
             }
         });

@@ -16,6 +16,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
+import io.splashdam.pipeline.internal.migration.PipelineMigration;
 import io.splashdam.pipeline.internal.recalculate.ResultChecks;
 import io.splashdam.pipeline.internal.runtime.Drain;
 import io.splashdam.pipeline.internal.runtime.Failures;
@@ -218,6 +219,7 @@ public final class PipelineRun implements AutoCloseable {
         if (isFailureLeftToCaller) {
             instance.leaveFailureToCaller();
         }
+        PipelineMigration.runIfDue(instance);
         instance.targetOwner().expectOwn(definition.graph().sinks());
         instance.openServers();
         RescaleForThreads.apply(instance);

@@ -25,9 +25,6 @@ public final class PipelineRecords {
     private static final int PARTITION_COUNT = 2;
     private static final long CHECK_INTERVAL_NS = 20_000_000;
 
-    /** Format 3 had the records in these topics. If they were ignored, all sources would start from their beginning. */
-    private static final List<String> FORMER_SUFFIXES = List.of("-splashdam-provenance", "-connect-offsets");
-
     private final LogClient logClient;
     private final String pipelineId;
     private final String topic;
@@ -59,7 +56,7 @@ public final class PipelineRecords {
 
     /** Creates the topic unless it exists. */
     public void create() {
-        // This refuses the topics of an earlier format.
+        // This refuses a topic with too few partitions.
         var _ = exists();
         logClient.createTopicIfAbsent(topic, PARTITION_COUNT, Map.of("cleanup.policy", "compact"));
         exists = true;
@@ -72,10 +69,6 @@ public final class PipelineRecords {
         // A request for the topic itself would fail if the client has no permission for this name.
         Set<String> topics = logClient.topics();
         if (!topics.contains(topic)) {
-            FORMER_SUFFIXES.stream()
-                    .map(pipelineId::concat)
-                    .filter(topics::contains)
-                    .forEach(former -> checkFormat(former, "3"));
             return false;
         }
         if (logClient.partitionCount(topic) == 1) {
@@ -176,13 +169,6 @@ public final class PipelineRecords {
     }
 
     void write(Map<Integer, Map<String, String>> changes, OutputTransaction transaction) {
-        long nowMs = System.currentTimeMillis();
-        String version = String.valueOf(FormatVersion.APPLICATION.current());
-        changes.forEach((partition, values) -> {
-            var output = transaction.topic(topic);
-            // The version must be stored before anything that another version would misread.
-            output.append(partition, CompactedTopic.row(FormatVersion.KEY, version, nowMs));
-            values.forEach((key, value) -> output.append(partition, CompactedTopic.row(key, value, nowMs)));
-        });
+        changes.forEach((partition, values) -> CompactedTopic.write(transaction, topic, partition, values));
     }
 }

@@ -12,6 +12,7 @@ import io.splashdam.pipeline.internal.provenance.TargetOwner;
 import io.splashdam.pipeline.internal.recalculate.FirstOffsets;
 import io.splashdam.pipeline.internal.reread.InputTopic;
 import io.splashdam.pipeline.internal.runtime.RunBoundaries;
+import io.splashdam.pipeline.internal.task.AdoptedRecords;
 import io.splashdam.pipeline.internal.task.TopicHistory;
 import io.splashdam.pipeline.internal.task.Withdrawal;
 import io.splashdam.streams.engine.order.PositionHeader;
@@ -119,6 +120,7 @@ final class Translation implements MovedOffsets {
                 boundaries.replaceAll((name, offsets) -> of(copy.name(), offsets));
                 RunBoundaries.move(boundaries, records);
                 FirstOffsets.move(records, copy.name(), id, this);
+                AdoptedRecords.move(records, copy.name(), this);
                 moveReturns(copy, id, withdrawal);
                 new InputTopic(destination.cluster(), records.pipelineId(), copy.name())
                         .setHistoryStart(copy.historyStart());

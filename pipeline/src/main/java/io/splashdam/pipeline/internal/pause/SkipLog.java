@@ -93,7 +93,7 @@ public record SkipLog(LogClient logClient, PipelineRecords records) {
      * Names a line of a file by the file and its content, because an edit moves the other lines, and a recalculation gives them new
      * offsets. Any other record is named by its position. A topic that has been created again has other records at the same offsets.
      */
-    private String name(String part, FailedRecord record) {
+    public String name(String part, FailedRecord record) {
         if (record.topic().isEmpty()) {
             return part + "/" + withoutLineNumber(record.toString());
         }

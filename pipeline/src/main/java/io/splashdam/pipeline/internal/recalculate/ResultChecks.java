@@ -8,6 +8,7 @@ import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.RecalculationKeys;
+import io.splashdam.pipeline.internal.migration.PipelineMigration;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
@@ -258,6 +259,7 @@ public final class ResultChecks {
     }
 
     private <T> T reviewing(PipelineInstance instance, Action<T> action) {
+        PipelineMigration.runIfDue(instance);
         try (Reviewer reviewer = new Reviewer(instance, fingerprints)) {
             return action.apply(reviewer);
         } catch (InterruptedException e) {

@@ -376,7 +376,7 @@ final class Review {
         return new Origin(
                 connector,
                 definition().graph().isOnlyTable(connector.topic()),
-                new TopicHistory(cluster.logClient(), connector.topic()));
+                new TopicHistory(cluster.logClient(), request.pipelineId(), connector.topic()));
     }
 
     InputTopic topicOf(Part source) {

@@ -14,6 +14,9 @@ public final class PipelineRemedies {
     /** Names the command that keeps such results. */
     public static final Remedy ACCEPT = command("accept", "", "`pipeline.accept()`");
 
+    public static final Remedy RECALCULATE_ALL =
+            command("recalculate", " --all", "`pipeline.recalculate(new RecalculateOptions().all())`");
+
     /** Names the setting with which each bounded run follows changes of the code. */
     public static final Remedy ON_CHANGE =
             new Remedy("recalculate.on.change=true", "recalculateOnChange()", "recalculateOnChange()");

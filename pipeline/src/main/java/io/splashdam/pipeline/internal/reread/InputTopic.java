@@ -3,6 +3,7 @@ package io.splashdam.pipeline.internal.reread;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.reset.Cluster;
+import io.splashdam.pipeline.internal.task.AdoptedRecords;
 import io.splashdam.pipeline.internal.task.TopicHistory;
 import io.splashdam.pipeline.internal.task.TopicScan;
 import java.util.ArrayList;
@@ -79,7 +80,8 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
     /** Returns one of the oldest records that a test selects. */
     Optional<SourceRecord> first(Predicate<SourceRecord> isSelected) {
         List<SourceRecord> found = new ArrayList<>();
-        new TopicHistory(cluster.logClient(), name).read(0, record -> !(isSelected.test(record) && found.add(record)));
+        new TopicHistory(cluster.logClient(), pipelineId, name)
+                .read(0, record -> !(isSelected.test(record) && found.add(record)));
         return found.stream().findFirst();
     }
 
@@ -99,10 +101,12 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
 
     /** Reads each partition between two offsets. A missing start stands for the beginning. */
     void read(List<Long> from, List<Long> ends, RecordReceiver receiver) {
+        AdoptedRecords adopted = AdoptedRecords.of(cluster.logClient(), records(), name);
         new TopicScan(cluster.logClient(), name)
                 .read(
                         partition -> partition < from.size() ? from.get(partition) : 0,
                         ends,
-                        (partition, offset, row) -> receiver.accept(offset, TopicHistory.recordOf(partition, row)));
+                        (partition, offset, row) ->
+                                receiver.accept(offset, adopted.marked(TopicHistory.recordOf(partition, row), offset)));
     }
 }

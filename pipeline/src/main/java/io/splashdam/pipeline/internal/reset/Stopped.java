@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,6 +53,11 @@ public final class Stopped implements AutoCloseable {
                 .filter(Part::isApplication)
                 .forEach(part -> lock(part).ifPresent(it -> locked.put(part.id(), it)));
         awaitStopped(request.timeout().toMillis());
+    }
+
+    /** Waits for the sessions of instances that were killed, but only while they matter. Locks nothing. */
+    public void awaitWhile(BooleanSupplier matters) {
+        awaitStopped(request.timeout().toMillis(), matters);
     }
 
     /** Ends the open transactions. Fails if an instance has started meanwhile. */
@@ -146,12 +152,16 @@ public final class Stopped implements AutoCloseable {
     }
 
     private void awaitStopped(long timeoutMs) {
+        awaitStopped(timeoutMs, () -> true);
+    }
+
+    private void awaitStopped(long timeoutMs, BooleanSupplier matters) {
         long deadlineNs = System.nanoTime() + timeoutMs * 1_000_000L;
         List<String> running = running();
         if (!running.isEmpty() && timeoutMs > 0) {
             log.warn("waiting up to {} ms for {} to stop", timeoutMs, running);
         }
-        while (!running.isEmpty()) {
+        while (!running.isEmpty() && matters.getAsBoolean()) {
             if (System.nanoTime() >= deadlineNs) {
                 throw new PipelineException(
                         Reason.CONFLICT,

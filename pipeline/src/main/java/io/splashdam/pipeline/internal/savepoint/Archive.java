@@ -5,6 +5,7 @@ import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.storage.UnavailableException;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.internal.migration.FormerSavepoint;
 import io.splashdam.pipeline.internal.reset.Journal;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.log.RowReceiver;
@@ -109,9 +110,9 @@ abstract class Archive {
             if (lines.length < 3 || !lines[0].startsWith(TITLE) || !lines[1].equals(checksum(lines[2]))) {
                 throw damaged("its manifest does not match its checksum");
             }
-            FormatVersion.SAVEPOINT.check(
-                    toString(), lines[0].substring(TITLE.length()), text -> new PipelineException(Reason.FAILED, text));
-            Manifest manifest = Journal.JSON.readValue(lines[2], Manifest.class);
+            String version = lines[0].substring(TITLE.length());
+            FormatVersion.SAVEPOINT.check(toString(), version, text -> new PipelineException(Reason.FAILED, text));
+            Manifest manifest = Journal.JSON.readValue(FormerSavepoint.manifest(version, lines[2]), Manifest.class);
             for (Manifest.RecordFile saved : manifest.recordFiles().toList()) {
                 try (var records = new CheckedInputStream(open(saved.file()), new CRC32C())) {
                     records.transferTo(OutputStream.nullOutputStream());

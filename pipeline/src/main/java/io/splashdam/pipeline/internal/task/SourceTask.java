@@ -171,7 +171,12 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         snapshots.resume(offsets.snapshot());
         mayBeInFirstSnapshot = valid.isEmpty() || offsets.snapshot().isOpen();
         var context = new SourceConnector.Context(
-                name, valid, settings.isOnce(), isTable, new TopicHistory(logClient, topic), this::unpark);
+                name,
+                valid,
+                settings.isOnce(),
+                isTable,
+                new TopicHistory(logClient, applicationId, topic),
+                this::unpark);
         source = reception != null ? reception.receiver().open() : connector.open(context);
         hasBacklog = reception == null;
         isCurrent = !hasBacklog;

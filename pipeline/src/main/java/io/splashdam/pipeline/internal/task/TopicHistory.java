@@ -3,6 +3,7 @@ package io.splashdam.pipeline.internal.task;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.SourceHistory;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Reads the topic of a source from the log. It keeps no state. */
-public record TopicHistory(LogClient logClient, String topic) implements SourceHistory {
+public record TopicHistory(LogClient logClient, String pipelineId, String topic) implements SourceHistory {
     @Override
     public void read(long fromMs, Predicate<SourceRecord> receiver) {
         List<TopicPartition> partitions = IntStream.range(0, logClient.partitionCount(topic))
@@ -24,6 +25,7 @@ public record TopicHistory(LogClient logClient, String topic) implements SourceH
         }
         // Committed records of the source can follow the open transaction of another writer.
         Map<TopicPartition, Long> ends = logClient.logEndOffsets(Set.copyOf(partitions));
+        AdoptedRecords adopted = AdoptedRecords.of(logClient, new PipelineRecords(logClient, pipelineId), topic);
         AtomicBoolean isDone = new AtomicBoolean();
         new TopicScan(logClient, topic)
                 .read(
@@ -31,7 +33,8 @@ public record TopicHistory(LogClient logClient, String topic) implements SourceH
                         partitions.stream()
                                 .map(partition -> ends.getOrDefault(partition, 0L))
                                 .toList(),
-                        (number, offset, row) -> isDone.set(isDone.get() || !receiver.test(recordOf(number, row))),
+                        (number, offset, row) -> isDone.set(
+                                isDone.get() || !receiver.test(adopted.marked(recordOf(number, row), offset))),
                         isDone::get);
     }
 

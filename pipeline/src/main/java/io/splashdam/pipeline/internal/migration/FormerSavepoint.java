@@ -1,0 +1,30 @@
+package io.splashdam.pipeline.internal.migration;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.splashdam.streams.engine.log.CompactedTopic;
+
+/** Converts the manifest of a savepoint of format 1 while it is read. The savepoint itself never changes. */
+public final class FormerSavepoint {
+    private FormerSavepoint() {}
+
+    /** Returns the JSON of a manifest in the present format. */
+    public static String manifest(String version, String json) {
+        if (!version.equals("1")) {
+            return json;
+        }
+        ObjectNode manifest = Json.parse(json);
+        manifest.withObjectProperty("provenance")
+                .forEachEntry((key, part) -> FormerProvenance.convert(key, (ObjectNode) part));
+        for (JsonNode output : manifest.path("outputs")) {
+            var _ = output.withArrayProperty("returns");
+        }
+        for (JsonNode application : manifest.path("applications")) {
+            // The start after a rollback migrates the restored stores.
+            if (application.path("definitions") instanceof ObjectNode definitions && !definitions.isEmpty()) {
+                definitions.put(CompactedTopic.EARLIER_FORMAT, "true");
+            }
+        }
+        return manifest.toString();
+    }
+}
