@@ -73,6 +73,8 @@ public abstract sealed class HttpSource implements SourceConnector {
      * a source requires the login of a user with WRITE on its topic. If the broker has no logins, it accepts only requests to
      * localhost.
      *
+     * <p>Without logins, the other pages on the ports of the pipeline then require the token too, including the console.
+     *
      * @throws IllegalArgumentException if the token is null or blank, as when its environment variable is not set
      */
     public HttpSource withToken(@Nullable String token) {
@@ -86,6 +88,8 @@ public abstract sealed class HttpSource implements SourceConnector {
     /**
      * Returns a copy that requires a valid signature in each request. If the scheme signs a time, that time must be within five
      * minutes of the clock. A source that also has a token requires both.
+     *
+     * <p>If the source has no token, the secret protects the other pages as in {@link #withToken}.
      *
      * @param secret the signing secret as the sender shows it, including a prefix such as {@code whsec_}
      * @throws IllegalArgumentException if the secret is null, blank or malformed
@@ -142,6 +146,11 @@ public abstract sealed class HttpSource implements SourceConnector {
         public Receiver create(Receiver.Context context) {
             var senders = new Senders(context, super.token, super.signature, InstantSource.system());
             return new HttpReceiver(context, key(), super.headers, senders);
+        }
+
+        @Override
+        public @Nullable String portToken() {
+            return super.token != null || super.signature == null ? super.token : super.signature.secret();
         }
     }
 }

@@ -65,9 +65,22 @@ public record Hook(int port) {
         if (headers.length > 0) {
             request.headers(headers);
         }
+        return response(request);
+    }
+
+    private static CompletableFuture<String> response(HttpRequest.Builder request) {
         return CLIENT.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                 .thenApply(response ->
                         response.statusCode() + " " + response.body().strip());
+    }
+
+    /** Returns the response to a GET request for any page of the port. */
+    public String get(String path, String... headers) {
+        var request = HttpRequest.newBuilder(URI.create("http://" + address() + path));
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return response(request).join();
     }
 
     /** Sends the lines of a head that Java's client would refuse, and returns the whole response. */

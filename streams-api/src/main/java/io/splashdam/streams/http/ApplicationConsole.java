@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.settings.AppSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -31,16 +32,18 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
     /**
      * Opens the port.
      *
+     * @param tokens see {@link Site#requireTokens}
      * @throws StartFailure if logins cannot be checked
      * @throws UncheckedIOException if the address cannot be bound
      */
     public static ApplicationConsole start(
-            StreamsConfig config, LogClient log, ConsoleConfig console, List<KafkaStreams> apps) {
+            StreamsConfig config, LogClient log, ConsoleConfig console, List<KafkaStreams> apps, Map<String, String> tokens) {
         var settings = new AppSettings(config);
         HttpUsers users = AppQueries.readers(settings, log);
         Site site = Site.withoutBroker(
                         StateServer.guard(settings), users, "READ on the group " + config.applicationId())
                 .asConsole();
+        site.requireTokens(tokens);
         apps.forEach(app -> site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class))));
         Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));
         try {

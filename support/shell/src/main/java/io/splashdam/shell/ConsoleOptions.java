@@ -25,6 +25,12 @@ public final class ConsoleOptions {
     private @Nullable Path clientFile;
 
     @Option(
+            names = "--token",
+            paramLabel = "TOKEN",
+            description = "The token of a webhook source, which then protects the console (default: SPLASHDAM_TOKEN).")
+    private @Nullable String token;
+
+    @Option(
             names = "--timeout-ms",
             paramLabel = "MS",
             description = "Maximum time to wait for a response (default: ${DEFAULT-VALUE}).")
@@ -46,6 +52,7 @@ public final class ConsoleOptions {
                 response -> response.statusCode() == UNAVAILABLE,
                 body -> body.path("error").asText());
         return new RestApi(
-                console, address, new ConnectOptions().withFile(clientFile).clientConfig(Map.of()), timeoutMs);
+                console, address, new ConnectOptions().withFile(clientFile).clientConfig(Map.of()), timeoutMs)
+.withToken(token == null ? System.getenv("SPLASHDAM_TOKEN") : token);
     }
 }

@@ -39,6 +39,8 @@ public final class RestApi {
     private final Duration timeout;
     private final HttpSender http;
     private @Nullable String authorization;
+    private @Nullable String token;
+    private String remedyOfToken = "";
 
     /**
      * Describes the kind of server that has the API.
@@ -73,6 +75,13 @@ public final class RestApi {
         } else {
             this.http = new HttpSender(null);
         }
+    }
+
+    /** Declares that the server may require a token instead of a login. {@code given} is null if the user has named none. */
+    RestApi withToken(@Nullable String given) {
+        token = given == null || given.isBlank() ? null : given.strip();
+        remedyOfToken = ", or --token if the pipeline has a webhook with a token or a secret";
+        return this;
     }
 
     private boolean isTls() {
@@ -126,8 +135,8 @@ public final class RestApi {
             HttpResponse<String> response = http.send(request, timeout, HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() == UNAUTHORIZED
                     && authorization == null
-                    && (isTls() || InetAddress.getByName(base.getHost()).isLoopbackAddress())) {
-                authorization = login();
+                    && (token != null || isTls() || InetAddress.getByName(base.getHost()).isLoopbackAddress())) {
+                authorization = token == null ? login() : "Bearer " + token;
                 return once(method, path, body);
             }
             return response;
@@ -158,7 +167,7 @@ public final class RestApi {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     "the " + server.name + " at " + base + " requires a login",
-                    "add --command-config with a client.properties, such as the one in DIR/security");
+                    "add --command-config with a client.properties, such as the one in DIR/security" + remedyOfToken);
         }
         return "Basic "
                 + Base64.getEncoder()

@@ -21,6 +21,11 @@ record BrokerHttpUsers(
     }
 
     @Override
+    public boolean requiresLogin() {
+        return authentication.requiresLogin();
+    }
+
+    @Override
     public Verdict check(@Nullable Login login, InetAddress peer) {
         if (login == null) {
             return !authentication.requiresLogin() && allows(Caller.ANONYMOUS, peer)

@@ -5,6 +5,7 @@ import io.splashdam.broker.config.setting.IpLiteral;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +31,7 @@ public record HttpGuard(String setting, List<String> hostNames) {
     private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
     private static final String BASIC = "Basic ";
+    private static final String BEARER = "Bearer ";
     private static final Pattern PORT_AND_BRACKETS = Pattern.compile("^\\[|]?:\\d*$|]$");
     private static final List<String> PROXY_HEADERS = List.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via");
 
@@ -146,6 +148,18 @@ public record HttpGuard(String setting, List<String> hostNames) {
             case DENIED -> new Refusal(FORBIDDEN, "Not authorized: this requires " + permission);
             case UNAVAILABLE -> new Refusal(UNAVAILABLE, "The login cannot be checked at present; try again");
         };
+    }
+
+    /** Returns the token in the header {@code Authorization} (RFC 6750), or null. */
+    public static @Nullable String bearerToken(@Nullable String header) {
+        return header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? header.substring(BEARER.length()).strip()
+                : null;
+    }
+
+    /** Compares a text with a token, in a time that depends only on the length of the text. */
+    public static boolean isToken(String given, String token) {
+        return MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the login in the header {@code Authorization}, or null. */

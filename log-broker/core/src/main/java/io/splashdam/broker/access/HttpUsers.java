@@ -33,6 +33,11 @@ public interface HttpUsers {
         return false;
     }
 
+    /** Returns whether every request needs a login. ACLs alone may admit a client without one. */
+    default boolean requiresLogin() {
+        return isSecured();
+    }
+
     /** Checks a login, which is null if the request has none, and the permission that the endpoint requires. May block for seconds. */
     default Verdict check(@Nullable Login login, InetAddress peer) {
         return Verdict.ALLOWED;

@@ -368,6 +368,12 @@ public final class BrokerConfig {
         return console;
     }
 
+    /** Returns {@code console.token}, or null if it is not set. It is a secret. */
+    public @Nullable String consoleToken() {
+        String token = settings.text(BrokerSettings.CONSOLE_TOKEN);
+        return token == null || token.isBlank() ? null : token;
+    }
+
     /** Returns the settings {@code console.schema.registry.*} without {@code console.}. They contain secrets. */
     public Map<String, String> consoleRegistry() {
         return BrokerSettings.CONSOLE_REGISTRY.stream()

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *   /stores/STORE/…, /topology      the same, if exactly one application has such a page
  * </pre>
  *
+ * <p>If a source has a secret, all pages without logins except the probes also require one of the {@link PortTokens}.
+ *
  * <p>Thread-safe. May block while a login is checked, or while the disk or a coordinator is slow.
  */
 public final class Pages implements HttpHandler {
@@ -74,8 +76,8 @@ public final class Pages implements HttpHandler {
         HttpGuard.Refusal foreign = guard.checkSite(request.headers(), !request.isApi());
         if (request.isProbe()) {
             // Probes answer everyone. They hide their details from other web sites, and if needed from other machines.
-            boolean isTrusted =
-                    request.peer().isLoopbackAddress() || !site.monitors().isSecured();
+            boolean isTrusted = (request.peer().isLoopbackAddress() || !site.monitors().isSecured())
+                    && site.tokens().refusal(request, site.monitors()) == null;
             Probes probes = new Probes(site, foreign == null && isTrusted);
             return path.contains("health") ? probes.health() : probes.ready();
         }
@@ -83,6 +85,16 @@ public final class Pages implements HttpHandler {
         if (ofPort != null) {
             return ofPort;
         }
+        Page ofToken = site.tokens().refusal(request, site.monitors());
+        if (ofToken != null) {
+            return ofToken;
+        }
+        // A broker with ACLs would take a token for the wrong password of a user.
+        return page(site.tokens().protect(site.monitors()) ? request.withoutLogin() : request);
+    }
+
+    private Page page(Request request) {
+        List<String> path = request.path();
         WebConsole web = site.webConsole();
         if (web != null && request.isOfWebConsole()) {
             return web.at(request);
@@ -101,7 +113,10 @@ public final class Pages implements HttpHandler {
                     Page.FORBIDDEN,
                     "Without logins, the console shows applications only on its own machine, at localhost. Use serve --http or StateServer");
         }
-        Page refusal = refusal(request, owner.readers(), "READ on the application's group");
+        // An application may have turned off the logins of its broker.
+        Page refusal = site.monitors().requiresLogin() && site.tokens().protect(owner.readers())
+                ? site.tokens().refusal(request, owner.readers())
+                : refusal(request, owner.readers(), "READ on the application's group");
         return refusal != null ? refusal : owner.page(path.subList(isNamed ? 2 : 0, path.size()), request);
     }
 

@@ -73,6 +73,17 @@ public record Request(
         return uri.getRawPath().equals("/health") || uri.getRawPath().equals("/ready");
     }
 
+    /** Returns a copy without the header {@code Authorization}. */
+    Request withoutLogin() {
+        return new Request(
+                method,
+                uri,
+                name -> name.equalsIgnoreCase("Authorization") ? null : headers.apply(name),
+                peer,
+                isTls,
+                body);
+    }
+
     /** Returns the address of the same page on another server, which is given as {@code host:port}. */
     public String on(String server) {
         String query = uri.getRawQuery();

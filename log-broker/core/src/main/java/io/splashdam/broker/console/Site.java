@@ -32,6 +32,7 @@ public final class Site {
     private final Map<String, ConnectorComponent> connectors = new ConcurrentSkipListMap<>();
     private final List<PauseControl> pauseControls = new CopyOnWriteArrayList<>();
     private final SourceEndpoints sources = new SourceEndpoints();
+    private final PortTokens tokens = new PortTokens();
 
     private volatile @Nullable WebConsole webConsole;
     private volatile boolean hasServer;
@@ -105,6 +106,15 @@ public final class Site {
         return sources.add(source);
     }
 
+    /**
+     * Makes the pages that have no logins require one of these tokens, for as long as this site exists.
+     *
+     * @param bySource the tokens by a unique name of their source. They replace earlier tokens of the same sources
+     */
+    public void requireTokens(Map<String, String> bySource) {
+        tokens.putAll(bySource);
+    }
+
     /** Adds the paused parts of a pipeline. Returns an action that removes them. */
     public Runnable addPauseControl(PauseControl control) {
         pauseControls.add(control);
@@ -114,6 +124,10 @@ public final class Site {
     /** Returns one control for each pipeline in this process. */
     public List<PauseControl> pauseControls() {
         return List.copyOf(pauseControls);
+    }
+
+    PortTokens tokens() {
+        return tokens;
     }
 
     SourceEndpoints sources() {

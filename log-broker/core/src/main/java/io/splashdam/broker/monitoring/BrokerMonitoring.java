@@ -34,6 +34,7 @@ import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Deque;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -108,8 +109,11 @@ public final class BrokerMonitoring {
         return metrics;
     }
 
-    /** Opens the console. Returns null if none is configured. */
+    /** Opens the console. Returns null if none is configured. Later ports of the site also require {@code console.token}. */
     static ConsoleFactory.@Nullable Server serve(Site site, BrokerConfig config) throws IOException {
+        if (config.consoleToken() instanceof String token) {
+            site.requireTokens(Map.of("console.token", token));
+        }
         return config.console().listen() == null ? null : ConsolePort.open(site, config.console(), null);
     }
 

@@ -6,7 +6,9 @@ import io.splashdam.broker.ScratchCopy;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.log.disk.DirectoryInUseException;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
+import io.splashdam.pipeline.internal.runtime.HttpServers;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
@@ -56,15 +58,26 @@ record OpenedLog(LogConnection connection, String where, Runnable onClose) imple
         }
     }
 
+    /** Opens the log for a run. The console opens before the pipeline starts, so it gets the token of a webhook from the broker. */
+    static OpenedLog forRun(PipelineDefinition definition) {
+        Map<String, String> broker = new TreeMap<>(definition.settings().broker());
+        HttpServers.tokensOf(definition).values().forEach(token -> broker.putIfAbsent("console.token", token));
+        return of(definition.settings(), broker, false);
+    }
+
     /** @param isForPlan true to create no directory, and to open neither the console nor the port of {@code listen} */
     static OpenedLog of(PipelineSettings settings, boolean isForPlan) {
+        return of(settings, settings.broker(), isForPlan);
+    }
+
+    private static OpenedLog of(PipelineSettings settings, Map<String, String> broker, boolean isForPlan) {
         Path data = settings.embedded();
         if (data == null) {
             settings.broker().keySet().forEach(key -> log.warn("broker.{} has no effect without --embedded", key));
             String bootstrap = String.valueOf(settings.bootstrap());
             return new OpenedLog(LogConnection.to(bootstrap, Map.of()), "kafka=" + bootstrap, () -> {});
         }
-        Splashdam splashdam = open(data, settings, isForPlan);
+        Splashdam splashdam = open(data, settings, broker, isForPlan);
         try {
             Broker.of(splashdam).config().warnings().forEach(log::warn);
             Integer port = settings.listen();
@@ -76,8 +89,8 @@ record OpenedLog(LogConnection connection, String where, Runnable onClose) imple
         }
     }
 
-    private static Splashdam open(Path data, PipelineSettings pipeline, boolean isForPlan) {
-        Map<String, String> settings = new TreeMap<>(pipeline.broker());
+    private static Splashdam open(Path data, PipelineSettings pipeline, Map<String, String> broker, boolean isForPlan) {
+        Map<String, String> settings = new TreeMap<>(broker);
         settings.put("console.listener", isForPlan ? "off" : pipeline.console());
         if (isForPlan && !Files.exists(data.resolve("splashdam.properties"))) {
             return Splashdam.inMemory(

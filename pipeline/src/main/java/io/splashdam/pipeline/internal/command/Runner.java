@@ -120,7 +120,7 @@ final class Runner {
         try (var stop = new StopRequest(definition)) {
             // A source without an end is refused before the broker is opened.
             var _ = goal == Goal.SERVICE ? null : definition.graph().once();
-            try (var log = OpenedLog.of(definition.settings(), false)) {
+            try (var log = OpenedLog.forRun(definition)) {
                 return new Launch(log, stop, report).runTo(goal, beforeStart);
             }
         } catch (InterruptedException e) {

@@ -2,9 +2,11 @@ package io.splashdam.pipeline.internal.runtime;
 
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.console.Site;
+import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
+import io.splashdam.pipeline.internal.task.Receiver;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.log.LogClient;
@@ -13,13 +15,15 @@ import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.http.ApplicationConsole;
 import io.splashdam.streams.http.ConsoleHost;
 import io.splashdam.streams.http.StateServer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Holds the HTTP servers of a run: that of {@code --http}, and the console. On an embedded broker, the console belongs to the broker. */
-final class HttpServers implements AutoCloseable {
+public final class HttpServers implements AutoCloseable {
     /** The settings that also apply to a pipeline without applications. */
     static final List<String> SETTINGS = List.of("state.server.login.required", "state.server.host.names");
 
@@ -29,6 +33,17 @@ final class HttpServers implements AutoCloseable {
     private @Nullable ApplicationConsole console;
     private @Nullable String consoleUrl;
     private volatile Runnable stopReceiving = () -> {};
+
+    /** Returns the tokens that the ports of a pipeline require, by the name of their source. Empty if no source has a secret. */
+    public static Map<String, String> tokensOf(PipelineDefinition definition) {
+        Map<String, String> tokens = new HashMap<>();
+        for (ConnectorDefinition connector : definition.graph().connectors()) {
+            if (connector.source() instanceof Receiver.Factory source && source.portToken() instanceof String token) {
+                tokens.put(definition.id() + "/" + connector.name(), token);
+            }
+        }
+        return tokens;
+    }
 
     /** Opens the servers for a pipeline that has not started. Logins are checked with the settings of its first application. */
     void open(PipelineDefinition definition, PipelineInstance pipeline, LogClient logClient) {
@@ -41,9 +56,13 @@ final class HttpServers implements AutoCloseable {
         StreamsConfig config = applications.size() > 1 ? first.with("application.id", definition.id()) : first;
         LogClient connection =
                 logClient.withSettings(applications.isEmpty() ? definition.clientSettings() : first.originals());
+        // The sources appear on the ports only when they start, but the pages must be protected from the beginning.
+        Map<String, String> tokens = tokensOf(definition);
+        pipeline.connectors().sites().sites().forEach(site -> site.requireTokens(tokens));
         String address = settings.http();
         if (address != null) {
             http = StateServer.start(config, connection, address);
+            http.unwrap(Site.class).requireTokens(tokens);
             streams(pipeline).forEach(http::add);
             pipeline.connectors().sites().showOn(http.unwrap(Site.class));
         }
@@ -73,7 +92,7 @@ final class HttpServers implements AutoCloseable {
 
     private void openConsole(StreamsConfig config, LogClient connection, ConsoleConfig at, PipelineInstance pipeline) {
         try {
-            console = ApplicationConsole.start(config, connection, at, streams(pipeline));
+            console = ApplicationConsole.start(config, connection, at, streams(pipeline), tokensOf(pipeline.definition()));
             consoleUrl = console.url();
             pipeline.connectors().sites().showOn(console.site());
         } catch (StartFailure e) {

@@ -23,6 +23,10 @@ public interface Receiver extends SourceEndpoint {
     /** Creates receivers. A {@link SourceConnector} implements it, and is then not opened. */
     interface Factory {
         Receiver create(Context context);
+
+        /** Returns the text that opens the other pages of the source's ports, or null if the source has no secret. */
+        @Nullable
+        String portToken();
     }
 
     /** Holds the reason for which a topic does not accept a record. */

@@ -256,6 +256,24 @@ class FirstPipelineIT {
     }
 
     @Test
+    void consoleOfAWebhookRequiresItsTokenOfCommands() throws Exception {
+        program.compile(source -> source.replace(
+                ".main(",
+                ".source(\"hook\", \"orders\", io.splashdam.connect.http.HttpSource.of(\"shop\").withToken(\"hunter2\")).main("));
+        Process service = program.start("serve", "--console", "127.0.0.1:0");
+        await().atMost(SOON).until(() -> program.out().contains(" ms="));
+        String console = program.out().replaceAll("(?s).*console=(\\S+).*", "$1");
+
+        assertThat(program.run("resume", "--list", "--console", console).err()).contains("or --token if");
+        assertThat(program.run("resume", "--list", "--console", console, "--token", "wrong").err())
+                .contains("This port receives webhooks");
+        assertThat(program.run("resume", "--list", "--console", console, "--token", "hunter2").err())
+                .contains("knows no paused part");
+        service.destroy();
+        assertThat(service.waitFor()).isZero();
+    }
+
+    @Test
     void codeAfterMainRunsOnlyAfterACompleteRun() throws Exception {
         program.compile(source -> source.replace(".main(args);", ".main(args); System.out.println(\"afterwards\");"));
 

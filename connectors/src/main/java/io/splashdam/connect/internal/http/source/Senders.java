@@ -7,7 +7,6 @@ import io.splashdam.broker.console.Request;
 import io.splashdam.pipeline.internal.task.Receiver;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class Senders {
-    private static final String BEARER = "Bearer ";
     private static final Pattern TOKEN_IN_QUERY = Pattern.compile("(?:^|&)access_token=([^&]*)");
 
     private final Receiver.Context context;
@@ -80,11 +78,11 @@ public final class Senders {
 
     /** Also accepts the token as the password of any user, because some senders can only be given a URL. */
     private @Nullable Page refusalOfToken(Request request, String token) {
-        if (isEqual(bearerToken(request), token)) {
+        if (HttpGuard.isToken(bearerToken(request), token)) {
             return null;
         }
         HttpUsers.Login login = HttpGuard.login(request.headers().apply("Authorization"));
-        if (login == null || !isEqual(login.password(), token)) {
+        if (login == null || !HttpGuard.isToken(login.password(), token)) {
             return Page.error(
                     HttpGuard.UNAUTHORIZED,
                     "The token of source " + context.name()
@@ -97,17 +95,12 @@ public final class Senders {
 
     /** Returns the token in the header or in the query (RFC 6750), or an empty text. CloudEvents requires both forms. */
     private static String bearerToken(Request request) {
-        String header = request.headers().apply("Authorization");
-        if (header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-            return header.substring(BEARER.length()).strip();
+        String inHeader = HttpGuard.bearerToken(request.headers().apply("Authorization"));
+        if (inHeader != null) {
+            return inHeader;
         }
         Matcher inQuery =
                 TOKEN_IN_QUERY.matcher(Objects.requireNonNullElse(request.uri().getRawQuery(), ""));
         return inQuery.find() ? URLDecoder.decode(inQuery.group(1).replace("+", "%2B"), StandardCharsets.UTF_8) : "";
-    }
-
-    /** Takes a time that depends only on the length of the given text. */
-    private static boolean isEqual(String given, String token) {
-        return MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
     }
 }

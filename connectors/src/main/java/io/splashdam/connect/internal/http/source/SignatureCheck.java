@@ -33,6 +33,7 @@ public final class SignatureCheck {
     private static final String SECRET_PREFIX = "whsec_";
 
     private final Scheme scheme;
+    private final String secret;
     private final SecretKeySpec key;
 
     /** Specifies how a sender signs its requests. */
@@ -57,11 +58,17 @@ public final class SignatureCheck {
             throw new IllegalArgumentException("secret is empty; expected the signing secret of the webhook");
         }
         this.scheme = scheme;
+        this.secret = secret.strip();
         this.key = new SecretKeySpec(
                 scheme == Scheme.STANDARD
                         ? standardKey(secret.strip())
                         : secret.strip().getBytes(UTF_8),
                 ALGORITHM);
+    }
+
+    /** Returns the secret as the sender shows it. */
+    public String secret() {
+        return secret;
     }
 
     /** The key is Base64 with an optional prefix. Some senders use the bytes of a plain text instead. */
