@@ -2,6 +2,7 @@ package io.splashdam.app.secure;
 
 import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.controller.NewUsers;
+import io.splashdam.broker.storage.PrivateDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
@@ -54,6 +55,7 @@ record SecurityFiles(Path directory) {
     void write(String name, String text) throws IOException {
         Path data = Objects.requireNonNull(directory.toAbsolutePath().getParent());
         if (!Files.isDirectory(directory)) {
+            PrivateDirectory.create(data);
             Files.createDirectories(directory);
             if (IS_POSIX) {
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));

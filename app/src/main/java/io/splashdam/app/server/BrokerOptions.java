@@ -4,6 +4,7 @@ import io.splashdam.broker.config.BrokerConfig;
 import io.splashdam.broker.config.BrokerConfigSources;
 import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.storage.PrivateDirectory;
 import io.splashdam.broker.storage.Schemes;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
@@ -173,7 +174,7 @@ final class BrokerOptions {
 
     private static void makeDirectory(Path data) {
         try {
-            Files.createDirectories(data);
+            PrivateDirectory.create(data);
         } catch (IOException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,

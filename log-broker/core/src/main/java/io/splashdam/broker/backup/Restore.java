@@ -7,6 +7,7 @@ import io.splashdam.broker.record.CheckedText;
 import io.splashdam.broker.storage.DiskLocation;
 import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.broker.storage.Location;
+import io.splashdam.broker.storage.PrivateDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -58,7 +59,7 @@ public final class Restore {
         Manifest manifest = Manifest.read(backup);
         long bytes = manifest.bytes();
         verify(backup, path -> true, (done, total) -> progress.copied(done / 2, bytes));
-        Files.createDirectories(data);
+        PrivateDirectory.create(data);
         if (backup instanceof DiskLocation disk && disk.path().toRealPath().startsWith(data.toRealPath())) {
             throw new BackupException(
                     Reason.CONFLICT, backup + " is inside " + data + ": restore into another directory");

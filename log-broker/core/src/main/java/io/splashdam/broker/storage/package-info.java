@@ -6,6 +6,7 @@
  *             └─ BucketLocation, which the module splashdam-s3 implements
  * </pre>
  *
+ * {@link io.splashdam.broker.storage.PrivateDirectory} creates the directories of data and state.
  * Locations are immutable. What they open belongs to the calling thread.
  */
 @NullMarked

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.localstate;
 
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.failure.FormatVersion;
+import io.splashdam.broker.storage.PrivateDirectory;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.stores.own.FileTrees;
 import io.splashdam.streams.processor.TaskId;
@@ -60,7 +61,8 @@ public final class StateDirectory implements AutoCloseable {
         Path directory = root.resolve(applicationId);
         Path file = directory.resolve(".lock");
         try {
-            Files.createDirectories(directory);
+            PrivateDirectory.create(root);
+            PrivateDirectory.create(directory);
             FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             FileLock lock = lock(channel);
             if (lock == null) {

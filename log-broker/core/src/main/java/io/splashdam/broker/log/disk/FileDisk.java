@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.disk;
 
+import io.splashdam.broker.storage.PrivateDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -99,6 +100,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public void createDirectories(String path) throws IOException {
+        PrivateDirectory.create(root);
         Files.createDirectories(at(path));
     }
 
