@@ -6,6 +6,7 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.config.security.SecurityDirectory;
+import io.splashdam.pipeline.internal.plugin.PluginWorker;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.PropertiesFile;
 import io.splashdam.streams.engine.kafka.ClusterUsers;
@@ -79,7 +80,7 @@ public record WorkerPlace(
         } catch (StartFailure e) {
             throw CommandFailure.usage(
                     "the passwords of the REST API cannot be checked, because the worker uses neither PLAIN nor SCRAM",
-                    "set " + WorkerSettings.LOGIN_REQUIRED
+                    "set " + PluginWorker.LOGIN_REQUIRED
                             + "=false for the worker, and protect the port in another way");
         }
     }

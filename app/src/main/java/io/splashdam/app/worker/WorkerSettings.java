@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record WorkerSettings(Map<String, String> given) {
     public static final String DEFAULT_ADDRESS = "127.0.0.1:8083";
     public static final String DEFAULT_PLUGINS = "plugins";
-    static final String LOGIN_REQUIRED = "rest.login.required";
+    
     private static final String GROUP = "group.id";
     private static final String LISTENERS = "listeners";
     private static final String PLUGIN_PATH = "plugin.path";
@@ -119,7 +119,7 @@ public record WorkerSettings(Map<String, String> given) {
     }
 
     boolean requiresLogin() {
-        return !"false".equals(given.get(LOGIN_REQUIRED));
+        return !"false".equals(given.get(PluginWorker.LOGIN_REQUIRED));
     }
 
     /** Returns a name that only one living process can have, and that a restart keeps if the port is fixed. */

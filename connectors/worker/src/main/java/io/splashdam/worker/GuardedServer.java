@@ -45,17 +45,23 @@ final class GuardedServer extends ConnectRestServer {
 
     GuardedServer(DistributedConfig worker, HttpUsers administrators) {
         super(worker.rebalanceTimeout(), new RestClient(worker), worker.originals());
-        List<String> exposed = config.listeners().stream()
-                .filter(listener -> !isLoopback(listener))
+        List<String> exposed = listeners()
+.filter(listener -> !isLoopback(listener))
                 .toList();
         for (String listener : exposed) {
-            if (!administrators.isSecured()) {
+            String key = config.listeners().contains(listener) ? "listeners" : "admin.listeners";
+            if ("false".equals(worker.originals().get(PluginWorker.LOGIN_REQUIRED))) {
                 log.warn(
-                        "Whoever reaches {} can run code in this process without a login; run `splashdam secure`, listen on 127.0.0.1, or restrict access with a firewall",
+                        "Whoever reaches {} can run code in this process without a login; restrict access with a firewall",
                         listener);
+            } else if (!administrators.requiresLogin()) {
+                throw new ConfigException(
+                        key,
+                        listener,
+                        "whoever reaches this port could run code without a login; listen on 127.0.0.1, or secure the cluster with `splashdam secure`");
             } else if (!isTls(listener)) {
                 throw new ConfigException(
-                        "listeners",
+                        key,
                         listener,
                         "passwords would cross the network in plain text; listen on 127.0.0.1, or use https:// and set listeners.https.ssl.*");
             }
@@ -82,12 +88,14 @@ final class GuardedServer extends ConnectRestServer {
         guards = herder -> new Guard(sites, administrators, origins, limits, herder);
     }
 
+    private Stream<String> listeners() {
+        return Stream.concat(
+                config.listeners().stream(), Stream.ofNullable(config.adminListeners()).flatMap(List::stream));
+    }
+
     /** Other workers forward requests to the advertised host. */
     private HttpGuard siteGuard(DistributedConfig worker) {
-        Stream<String> listeners = Stream.concat(
-                        config.listeners().stream(),
-                        Stream.ofNullable(config.adminListeners()).flatMap(List::stream))
-                .map(listener -> listener.replaceFirst(".*://", ""));
+        Stream<String> listeners = listeners().map(listener -> listener.replaceFirst(".*://", ""));
         Stream<String> given = Stream.of(
                         config.advertisedHostName(), worker.originals().get(PluginWorker.HOST_NAMES))
                 .filter(Objects::nonNull)

@@ -15,6 +15,9 @@ public interface PluginWorker {
     /** The setting with further host names of the REST API, separated by commas. */
     String HOST_NAMES = "rest.host.names";
 
+    /** The setting of a worker that is {@code false} if the user protects its port in another way. */
+    String LOGIN_REQUIRED = "rest.login.required";
+
     /**
      * Holds what a worker gets from its process.
      *
