@@ -7,6 +7,12 @@ import org.junit.jupiter.api.Test;
 
 class HttpFingerprintTest {
     @Test
+    void theStoredTextStaysTheSame() {
+        assertThat(HttpSink.single(URI.create("https://hooks:8443/secret")).fingerprint())
+                .isEqualTo("http hooks, path c64319d0, format=SINGLE");
+    }
+
+    @Test
     void aFingerprintTellsTargetsApartWithoutTheirSecrets() {
         HttpSink sink = HttpSink.single(URI.create("https://me:secret@hooks/secret?token=secret"));
 

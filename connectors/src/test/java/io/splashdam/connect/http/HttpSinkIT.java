@@ -108,6 +108,10 @@ class HttpSinkIT {
         return "{\"errors\":false,\"items\":[" + items + "]}";
     }
 
+    private String origin() {
+        return "http://" + url().getAuthority();
+    }
+
     private URI url() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/in");
     }
@@ -131,7 +135,7 @@ class HttpSinkIT {
             var sink = new HttpSink(
                     new HttpTarget(url, headers, false, 30_000), HttpSink.Format.LINES, null, InstantSource.system());
             assertThatThrownBy(() -> open(sink).write(List.of(record(0, "{}")), Map.of()))
-                    .hasMessageContaining(url() + " answered 403")
+                    .hasMessageContaining(origin() + " answered 403")
                     .hasMessageNotContaining("secret");
         }
 
@@ -142,7 +146,7 @@ class HttpSinkIT {
     @Test
     void aHostThatJavaCannotAddressIsRefusedWithARemedy() {
         assertThatThrownBy(() -> HttpSink.lines(URI.create("http://elastic:secret@search_1:9200/in")))
-                .hasMessageContainingAll("http://search_1:9200/in", "underscore", "IP address")
+                .hasMessageContainingAll("http://search_1:9200:", "underscore", "IP address")
                 .hasMessageNotContaining("secret");
     }
 
@@ -171,18 +175,18 @@ class HttpSinkIT {
             answers.add(status);
             assertThatThrownBy(() -> sink.write(List.of(record(7, "a")), Map.of()))
                     .isInstanceOf(RetriableFailure.class)
-                    .hasMessage(url() + " answered " + status + " server says")
+                    .hasMessage(origin() + " answered " + status + " server says")
                     .extracting(failure -> ((RetriableFailure) failure).retryAfterMs())
                     .isEqualTo(status == 429 ? 7000L : 0L);
         }
         answers.add(0);
         assertThatThrownBy(() -> sink.write(List.of(record(7, "a")), Map.of()))
                 .isInstanceOf(RetriableFailure.class)
-                .hasMessage(url() + ": request timed out");
+                .hasMessage(origin() + ": request timed out");
         answers.add(403);
         assertThatThrownBy(() -> sink.write(List.of(record(7, "a")), Map.of()))
                 .isNotInstanceOf(RetriableFailure.class)
-                .hasMessage(url() + " answered 403 server says; check url and the headers");
+                .hasMessage(origin() + " answered 403 server says; check url and the headers");
     }
 
     @Test
@@ -194,7 +198,7 @@ class HttpSinkIT {
         RejectedRecords rejected = catchThrowableOfType(
                 RejectedRecords.class, () -> open(HttpSink.lines(url())).write(records, Map.of()));
         assertThat(rejected.reasons().keySet()).containsExactlyInAnyOrder(records.get(2), records.get(7));
-        assertThat(rejected.reasons().values()).containsOnly(url() + " answered 400 server says");
+        assertThat(rejected.reasons().values()).containsOnly(origin() + " answered 400 server says");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.types;
 
+import io.splashdam.broker.failure.ShownAddress;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.http.BulkIndex;
 import io.splashdam.connect.http.HttpSink;
@@ -8,6 +9,7 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.internal.graph.ConnectorProperties;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.InstantSource;
@@ -109,13 +111,23 @@ final class SinkTypes {
 
     private static HttpSink http(ConnectorProperties connectorProperties) {
         HttpTarget target = new HttpTarget(
-                URI.create(connectorProperties.required("url")),
+                url(connectorProperties.required("url")),
                 connectorProperties.withPrefix("header."),
                 connectorProperties.flag("connection.compression"),
                 connectorProperties.number("timeout.ms", 30_000));
         HttpSink.Format httpFormat = httpFormat(connectorProperties.text("format", "lines"));
         BulkIndex bulk = httpFormat == HttpSink.Format.BULK ? bulk(connectorProperties) : null;
         return new HttpSink(target, httpFormat, bulk, InstantSource.system());
+    }
+
+    private static URI url(String text) {
+        try {
+            return new URI(text);
+        } catch (URISyntaxException e) {
+            // The message of the cause contains the whole URL.
+            throw new IllegalArgumentException("url=" + ShownAddress.origin(text) + "…: " + e.getReason()
+                    + (e.getIndex() < 0 ? "" : " at index " + e.getIndex()) + "; use percent-encoding");
+        }
     }
 
     private static BulkIndex bulk(ConnectorProperties connectorProperties) {

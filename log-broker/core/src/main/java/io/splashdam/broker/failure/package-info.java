@@ -1,4 +1,4 @@
-/** Describes exceptions and newer formats in messages for users. The package has no state and depends on no other package. */
+/** Describes exceptions and newer formats in messages for users, and keeps secrets and control characters out of them. The package has no state and depends on no other package. */
 @NullMarked
 package io.splashdam.broker.failure;
 

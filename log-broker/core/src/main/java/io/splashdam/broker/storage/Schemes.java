@@ -1,5 +1,6 @@
 package io.splashdam.broker.storage;
 
+import io.splashdam.broker.failure.ShownAddress;
 import java.nio.file.Path;
 import java.util.ServiceLoader;
 import java.util.regex.Matcher;
@@ -40,6 +41,10 @@ public final class Schemes {
             throw new IllegalArgumentException("s3:// names no bucket; expected s3://BUCKET/PREFIX");
         }
         String[] names = url.group(2).split("/", 2);
+        if (url.group(2).matches("(?s)[^/]*[:@].*")) {
+            throw new IllegalArgumentException(
+                    "s3://…: the name of a bucket contains no login; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+        }
         return ServiceLoader.load(BucketLocation.Factory.class, Schemes.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
@@ -72,6 +77,6 @@ public final class Schemes {
     }
 
     private static String textOf(Matcher url) {
-        return url.group(1) + "://" + (url.group(2) == null ? "" : url.group(2));
+        return ShownAddress.withoutSecrets(url.group(1) + "://" + (url.group(2) == null ? "" : url.group(2)));
     }
 }

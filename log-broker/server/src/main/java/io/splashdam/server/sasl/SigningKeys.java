@@ -3,6 +3,7 @@ package io.splashdam.server.sasl;
 import io.splashdam.broker.config.security.OAuthConfig;
 import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.failure.ShownAddress;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.supervision.RepeatLog;
 import java.io.IOException;
@@ -48,8 +49,8 @@ final class SigningKeys {
         } catch (IOException | JoseException | RuntimeException e) {
             throw new ConfigException(
                     "sasl.oauthbearer.jwks.endpoint.url",
-                    url.toString(),
-                    "no keys can be read (" + reason(e) + "); check the URL and the identity provider");
+                    shownUrl(),
+ "no keys can be read (" + reason(e) + "); check the URL and the identity provider");
         }
         var _ = background.scheduleWithFixedDelay(
                 this::refresh, config.refreshMs(), config.refreshMs(), TimeUnit.MILLISECONDS);
@@ -77,7 +78,7 @@ final class SigningKeys {
             keys = read();
         } catch (IOException | JoseException | RuntimeException e) {
             log.warn(EventLine.of("jwks.unavailable")
-                    .with("url", url)
+                    .with("url", shownUrl())
                     .with("reason", reason(e))
                     .toString());
         }
@@ -93,7 +94,11 @@ final class SigningKeys {
         }
     }
 
-    private static String reason(Exception failure) {
-        return failure instanceof IOException ? FailureText.of(failure) : "the content is not a JSON Web Key Set";
+    private String shownUrl() {
+        return ShownAddress.withoutSecrets(url.toString());
+    }
+
+    private String reason(Exception failure) {
+        return failure instanceof IOException ? FailureText.of(failure).replace(url.toString(), shownUrl()) : "the content is not a JSON Web Key Set";
     }
 }

@@ -53,7 +53,7 @@ public final class PluginErrors {
         return of(trace(failure));
     }
 
-    static String trace(Throwable failure) {
+    public static String trace(Throwable failure) {
         StringWriter trace = new StringWriter();
         failure.printStackTrace(new PrintWriter(trace));
         return trace.toString();

@@ -1,7 +1,10 @@
 package io.splashdam.connect.internal.http.sink;
 
+import io.splashdam.broker.config.setting.Secret;
+import io.splashdam.broker.failure.ShownAddress;
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +12,22 @@ import org.jspecify.annotations.Nullable;
 public record HttpSinkOptions(
         Target target, Format format, @Nullable BulkOperations bulk, InstantSource clock) {
     /** Holds the settings of {@code HttpTarget}. */
-    public record Target(URI url, Map<String, String> headers, boolean isCompressed, int timeoutMs) {}
+    public record Target(URI url, Map<String, String> headers, boolean isCompressed, int timeoutMs) {
+        /** Returns the server for messages. The path and the query of a webhook are its secret. */
+        @Override
+        public String toString() {
+            return ShownAddress.origin(url.toString());
+        }
+
+        /** Removes the path and the query from a text of the server, which may quote them. */
+        String hideUrl(String text) {
+            String hidden = text;
+            for (String part : Arrays.asList(url.getRawQuery(), url.getQuery(), url.getRawPath(), url.getPath())) {
+                hidden = part == null || part.length() < 2 ? hidden : hidden.replace(part, Secret.HIDDEN);
+            }
+            return hidden;
+        }
+    }
 
     /** Specifies the content of a request. */
     public enum Format {

@@ -138,7 +138,7 @@ public final class HttpSinkWriter implements Sink {
         for (int i = 0; i < items.size(); i++) {
             SinkRecord record = records.get(i);
             String reason = items.get(i).reason();
-            String description = sink.target().url() + ": " + record.id() + ": " + reason;
+            String description = sink.target() + ": " + record.id() + ": " + reason;
             switch (items.get(i).outcome()) {
                 case WRITTEN -> progress.written().add(record);
                 case REJECTED -> progress.rejected().put(record, reason);

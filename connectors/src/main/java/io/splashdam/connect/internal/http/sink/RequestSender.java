@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.http.sink;
 
+import io.splashdam.broker.failure.ShownAddress;
 import io.splashdam.http.HttpSender;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.ByteArrayInputStream;
@@ -45,20 +46,27 @@ final class RequestSender {
         HttpResponse<byte[]> response = send(body, headers);
         int status = response.statusCode();
         byte[] content = content(response);
-        String description = target.url() + " answered " + status + " "
-                + Text.firstLine(new String(content, StandardCharsets.UTF_8));
+        String description = target + " answered " + status + " "
+                + Text.firstLine(target.hideUrl(new String(content, StandardCharsets.UTF_8)));
         if (status == 408 || status == 429 || status >= 500) {
             throw new RetriableFailure(description, null, retryAfterMs(response));
         }
         if (status >= 300 && status < 400) {
-            throw new IOException(target.url() + " redirects with " + status + " to "
-                    + response.headers().firstValue("Location").orElse("no address")
+            throw new IOException(target + " redirects with " + status + " to "
+                    + redirection(response)
                     + "; set url to the address that accepts the records");
         }
         if (status >= 300 && status != 400 && status != 413 && status != 422) {
             throw new IOException(description + "; check url and the headers");
         }
         return new Response(status, content, description);
+    }
+
+    private static String redirection(HttpResponse<byte[]> response) {
+        return response.headers()
+                .firstValue("Location")
+                .map(location -> location.matches("\\w+://.*") ? ShownAddress.origin(location) : "another path")
+                .orElse("no address");
     }
 
     private long retryAfterMs(HttpResponse<byte[]> response) {
@@ -80,12 +88,12 @@ final class RequestSender {
             return client.send(request, Duration.ofMillis(target.timeoutMs()), HttpResponse.BodyHandlers.ofByteArray());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException(target.url() + ": interrupted", e);
+            throw new IOException(target + ": interrupted", e);
         } catch (IOException e) {
             // The connection was refused or lost, or the request timed out.
             String message = e.getMessage();
             throw new RetriableFailure(
-                    target.url() + ": " + (message == null ? e.getClass().getSimpleName() : message), e);
+                    target + ": " + (message == null ? e.getClass().getSimpleName() : message), e);
         }
     }
 

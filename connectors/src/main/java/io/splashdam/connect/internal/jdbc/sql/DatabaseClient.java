@@ -1,5 +1,8 @@
 package io.splashdam.connect.internal.jdbc.sql;
 
+import io.splashdam.broker.failure.ShownAddress;
+import io.splashdam.pipeline.internal.plugin.PluginErrors;
+import io.splashdam.pipeline.internal.plugin.Secrets;
 import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.File;
 import java.io.IOException;
@@ -8,6 +11,7 @@ import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLRecoverableException;
 import java.sql.Statement;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +20,7 @@ import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections with the settings of a {@code Database}, which documents them. Thread-safe. */
@@ -29,9 +34,7 @@ public record DatabaseClient(String url, Map<String, String> properties, int tim
     /** Returns the URL without its parameters, which may contain secrets. */
     @Override
     public String toString() {
-        return url.replaceFirst("(?s)[?;].*", "")
-                .replaceFirst("//[^/]*@", "//")
-                .replaceFirst("^(jdbc:oracle:\\w+:).*@", "$1@");
+        return ShownAddress.withoutSecrets(url);
     }
 
     /** Returns the kind of database with its name or its file, and without the host: {@code jdbc:postgresql:shop}. */
@@ -148,8 +151,20 @@ public record DatabaseClient(String url, Map<String, String> properties, int tim
             setTimeout(connection);
             return connection;
         } catch (SQLException e) {
-            throw SqlFailure.of(this, "connecting", e);
+            throw SqlFailure.of(this, "connecting", withoutSecrets(e));
         }
+    }
+
+    /** Drivers quote a URL that they cannot parse, or a part of it. */
+    private SQLException withoutSecrets(SQLException failure) {
+        Secrets secrets = new Secrets().add(Map.of("url", url));
+        UnaryOperator<String> hide = text -> secrets.hide(text.replace(url, toString()));
+        String trace = PluginErrors.trace(failure);
+        if (hide.apply(trace).equals(trace)) {
+            return failure;
+        }
+        String message = hide.apply(String.valueOf(failure.getMessage()));
+        return SqlFailure.isRetriable(failure) ? new SQLRecoverableException(message) : new SQLException(message);
     }
 
     private Map<String, String> defaults(boolean isWriting) {
@@ -191,7 +206,7 @@ public record DatabaseClient(String url, Map<String, String> properties, int tim
                     dependency,
                     dependency);
             throw new IOException(
-                    this + ": there is no JDBC driver for this address; add " + jar() + " to " + place, e);
+                    this + ": there is no JDBC driver for this address; add " + jar() + " to " + place, withoutSecrets(e));
         }
     }
 

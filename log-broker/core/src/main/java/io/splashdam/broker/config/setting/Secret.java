@@ -1,12 +1,13 @@
 package io.splashdam.broker.config.setting;
 
+import io.splashdam.broker.failure.ShownAddress;
 import java.util.Locale;
 
 /** Holds a password or a private key, so that it cannot be printed by accident. */
 public record Secret(String value) {
     public static final String HIDDEN = "[hidden]";
 
-    /** Returns the value of any setting as it may be printed: {@code [hidden]} if the key suggests a secret. */
+    /** Returns the value of any setting as it may be printed: {@code [hidden]} if the key suggests a secret, and a URL without its secrets. */
     public static String shown(String key, String value) {
         String name = key.toLowerCase(Locale.ROOT);
         // The value of a misspelled or unsupported security setting may be a secret too.
@@ -17,7 +18,12 @@ public record Secret(String value) {
                 || name.endsWith("user.info")
                 || name.endsWith(".token")
                 || name.endsWith(".key");
-        return isSecret ? HIDDEN : value;
+        return isSecret ? HIDDEN : shownUrl(value);
+    }
+
+    /** Returns a URL without its secrets, and any other value as it is. */
+    public static String shownUrl(String value) {
+        return value.contains("://") ? ShownAddress.withoutSecrets(value) : value;
     }
 
     @Override
