@@ -44,6 +44,7 @@ import java.util.Optional;
  * @param types the declared columns of CSV and Parquet
  * @param zone {@code folders.timezone}: the zone in which the days of the folders begin
  * @param skipsNullValues {@code behavior.on.null.values=ignore}: records without a value are skipped instead of rejected
+ * @param escapesFormulas {@code csv.escape.formulas}: see {@link #withoutFormulaEscapes}
  */
 public record FileSink(
         Path directory,
@@ -54,7 +55,8 @@ public record FileSink(
         Map<String, FieldType> types,
         Folders folders,
         ZoneId zone,
-        boolean skipsNullValues)
+        boolean skipsNullValues,
+        boolean escapesFormulas)
         implements ReplacingSinkConnector, RewindableSinkConnector, ScratchTarget.Factory {
     /** The default of {@code roll.bytes}. */
     public static final long ROLL_BYTES = 128 << 20;
@@ -123,7 +125,7 @@ public record FileSink(
 
     /** Creates a sink for lines of text, without folders. */
     public FileSink(Path directory, String extension, long rollBytes, long rollMs) {
-        this(directory, extension, rollBytes, rollMs, Format.TEXT, Map.of(), Folders.NONE, ZoneOffset.UTC, false);
+        this(directory, extension, rollBytes, rollMs, Format.TEXT, Map.of(), Folders.NONE, ZoneOffset.UTC, false, true);
     }
 
     /** Returns a sink for a directory, or for a prefix in a bucket, such as {@code s3://bucket/out}. */
@@ -139,14 +141,14 @@ public record FileSink(
     /** Returns a copy with another format, and with its extension unless another one has been chosen. */
     public FileSink as(Format other) {
         String ending = extension.equals(format.extension) ? other.extension : extension;
-        return new FileSink(directory, ending, rollBytes, rollMs, other, types, folders, zone, skipsNullValues);
+        return new FileSink(directory, ending, rollBytes, rollMs, other, types, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with a further declared column, such as {@code withType("price", "decimal(10,2)")}. */
     public FileSink withType(String field, String type) {
         Map<String, FieldType> more = new LinkedHashMap<>(types);
         more.put(field, FieldType.parse(type));
-        return new FileSink(directory, extension, rollBytes, rollMs, format, more, folders, zone, skipsNullValues);
+        return new FileSink(directory, extension, rollBytes, rollMs, format, more, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with folders for the timestamps of the records in UTC. */
@@ -156,27 +158,35 @@ public record FileSink(
 
     /** Returns a copy with folders for the timestamps of the records in a time zone. */
     public FileSink withFolders(Folders by, ZoneId in) {
-        return new FileSink(directory, extension, rollBytes, rollMs, format, types, by, in, skipsNullValues);
+        return new FileSink(directory, extension, rollBytes, rollMs, format, types, by, in, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with another {@link #extension}. */
     public FileSink withExtension(String ending) {
-        return new FileSink(directory, ending, rollBytes, rollMs, format, types, folders, zone, skipsNullValues);
+        return new FileSink(directory, ending, rollBytes, rollMs, format, types, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with another {@link #rollBytes}. */
     public FileSink withRollBytes(long bytes) {
-        return new FileSink(directory, extension, bytes, rollMs, format, types, folders, zone, skipsNullValues);
+        return new FileSink(directory, extension, bytes, rollMs, format, types, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with another {@link #rollMs}. */
     public FileSink withRollMs(long ms) {
-        return new FileSink(directory, extension, rollBytes, ms, format, types, folders, zone, skipsNullValues);
+        return new FileSink(directory, extension, rollBytes, ms, format, types, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy that skips records without a value, such as the deletions of a table. */
     public FileSink skippingNullValues() {
-        return new FileSink(directory, extension, rollBytes, rollMs, format, types, folders, zone, true);
+        return new FileSink(directory, extension, rollBytes, rollMs, format, types, folders, zone, true, escapesFormulas);
+    }
+
+    /**
+     * Returns a copy that writes the exact texts to CSV, for programs other than spreadsheets. By default, a text such as
+     * {@code =1+1} is written as {@code '=1+1}, so that a spreadsheet does not run it.
+     */
+    public FileSink withoutFormulaEscapes() {
+        return new FileSink(directory, extension, rollBytes, rollMs, format, types, folders, zone, skipsNullValues, false);
     }
 
     @Override
@@ -215,7 +225,7 @@ public record FileSink(
     @Override
     public ScratchTarget scratchTarget(String id, Path temporary) {
         var copy = new FileSink(
-                temporary.resolve(id), extension, rollBytes, rollMs, format, types, folders, zone, skipsNullValues);
+                temporary.resolve(id), extension, rollBytes, rollMs, format, types, folders, zone, skipsNullValues, escapesFormulas);
         return () -> copy;
     }
 
@@ -252,6 +262,6 @@ public record FileSink(
     private FileSinkOptions options() {
         DateTimeFormatter folderPath = folders == Folders.NONE ? null : folders.path;
         return new FileSinkOptions(
-                directory, extension, rollBytes, rollMs, format.option(), types, folderPath, zone, skipsNullValues);
+                directory, extension, rollBytes, rollMs, format.option(), types, folderPath, zone, skipsNullValues, escapesFormulas);
     }
 }

@@ -2,6 +2,7 @@ package io.splashdam.connect.format;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.connect.internal.parse.CsvColumns;
+import io.splashdam.connect.internal.parse.Formulas;
 import io.splashdam.connect.internal.parse.Keys;
 import io.splashdam.connect.internal.parse.StrictText;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasNullPadding see {@link #withNullPadding}
  * @param locale see {@link #withLocale}; null if no column is converted
  * @param localeColumns the columns with numbers of the locale
+ * @param escapesFormulas see {@link #withoutFormulaEscapes}
  */
 public record CsvLines(
         char separator,
@@ -44,7 +46,8 @@ public record CsvLines(
         List<String> nullTexts,
         boolean hasNullPadding,
         @Nullable Locale locale,
-        List<String> localeColumns)
+        List<String> localeColumns,
+        boolean escapesFormulas)
         implements RecordFormat {
     private static final JsonStringEncoder JSON = JsonStringEncoder.getInstance();
 
@@ -74,7 +77,7 @@ public record CsvLines(
 
     /** Creates the format of files that begin with their header. */
     public CsvLines(char separator, @Nullable String key) {
-        this(separator, key, 0, List.of(), List.of(), false, null, List.of());
+        this(separator, key, 0, List.of(), List.of(), false, null, List.of(), true);
     }
 
     /** Returns the format with a comma as separator. */
@@ -85,28 +88,28 @@ public record CsvLines(
     /** Returns a copy with another key column, or without keys if {@code column} is null. */
     @Override
     public CsvLines withKey(@Nullable String column) {
-        return new CsvLines(separator, column, skippedLines, names, nullTexts, hasNullPadding, locale, localeColumns);
+        return new CsvLines(separator, column, skippedLines, names, nullTexts, hasNullPadding, locale, localeColumns, escapesFormulas);
     }
 
     /** Returns a copy that ignores the first lines of each file, such as a title. Blank lines count, and quotes have no meaning. */
     public CsvLines withSkippedLines(int count) {
-        return new CsvLines(separator, key, count, names, nullTexts, hasNullPadding, locale, localeColumns);
+        return new CsvLines(separator, key, count, names, nullTexts, hasNullPadding, locale, localeColumns, escapesFormulas);
     }
 
     /** Returns a copy for files without a header, whose columns have these names. */
     public CsvLines withNames(String... columns) {
         return new CsvLines(
-                separator, key, skippedLines, List.of(columns), nullTexts, hasNullPadding, locale, localeColumns);
+                separator, key, skippedLines, List.of(columns), nullTexts, hasNullPadding, locale, localeColumns, escapesFormulas);
     }
 
     /** Returns a copy that reads these texts as null in all columns, with or without quotes. */
     public CsvLines withNullTexts(String... texts) {
-        return new CsvLines(separator, key, skippedLines, names, List.of(texts), hasNullPadding, locale, localeColumns);
+        return new CsvLines(separator, key, skippedLines, names, List.of(texts), hasNullPadding, locale, localeColumns, escapesFormulas);
     }
 
     /** Returns a copy that fills a row with nulls if it has too few fields. */
     public CsvLines withNullPadding() {
-        return new CsvLines(separator, key, skippedLines, names, nullTexts, true, locale, localeColumns);
+        return new CsvLines(separator, key, skippedLines, names, nullTexts, true, locale, localeColumns, escapesFormulas);
     }
 
     /**
@@ -117,7 +120,15 @@ public record CsvLines(
      */
     public CsvLines withLocale(Locale ofNumbers, String... columns) {
         return new CsvLines(
-                separator, key, skippedLines, names, nullTexts, hasNullPadding, ofNumbers, List.of(columns));
+                separator, key, skippedLines, names, nullTexts, hasNullPadding, ofNumbers, List.of(columns), escapesFormulas);
+    }
+
+    /**
+     * Returns a copy that reads the exact texts. By default, {@code '=1+1} is read as {@code =1+1}, because the file sink and other
+     * programs put an apostrophe before a formula. Other apostrophes are always kept.
+     */
+    public CsvLines withoutFormulaEscapes() {
+        return new CsvLines(separator, key, skippedLines, names, nullTexts, hasNullPadding, locale, localeColumns, false);
     }
 
     @Override
@@ -296,15 +307,19 @@ public record CsvLines(
                 StringBuilder field = new StringBuilder();
                 at = quoted(text, at, field) + 1;
                 quoted.set(fields.size());
-                fields.add(field.toString());
+                fields.add(unescaped(field.toString()));
             } else {
                 int separatorAt = text.indexOf(separator, at);
                 int end = separatorAt < 0 ? text.length() : separatorAt;
-                fields.add(at == end ? null : text.substring(at, end));
+                fields.add(at == end ? null : unescaped(text.substring(at, end)));
                 at = end + 1;
             }
         }
         return fields;
+    }
+
+    private String unescaped(String field) {
+        return escapesFormulas ? Formulas.unescape(field) : field;
     }
 
     /** Returns the index of the separator after the field, or the length of the text. */

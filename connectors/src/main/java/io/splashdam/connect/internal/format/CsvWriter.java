@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.connect.internal.parse.Formulas;
 import io.splashdam.pipeline.connector.FieldType;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,10 +14,12 @@ import org.jspecify.annotations.Nullable;
 /** Writes texts with a header and the quotes of RFC 4180. As in PostgreSQL, null is nothing, and an empty text is {@code ""}. */
 public final class CsvWriter implements RowWriter {
     private final OutputStream file;
+    private final boolean escapesFormulas;
 
-    /** Writes the header. */
-    public CsvWriter(OutputStream file, Map<String, FieldType> columns) throws IOException {
+    /** Writes the header. {@code escapesFormulas} applies {@link Formulas} to the names and values. */
+    public CsvWriter(OutputStream file, Map<String, FieldType> columns, boolean escapesFormulas) throws IOException {
         this.file = file;
+        this.escapesFormulas = escapesFormulas;
         write(new ArrayList<>(columns.keySet()));
     }
 
@@ -24,7 +27,8 @@ public final class CsvWriter implements RowWriter {
     public void write(List<@Nullable Object> row) throws IOException {
         StringBuilder line = new StringBuilder();
         for (Object value : row) {
-            if (value instanceof String text) {
+            if (value instanceof String given) {
+                String text = escapesFormulas ? Formulas.escape(given) : given;
                 boolean isQuoted = text.isEmpty() || text.chars().anyMatch(c -> c == ',' || c == '"' || c < ' ');
                 line.append(isQuoted ? '"' + text.replace("\"", "\"\"") + '"' : text);
             }

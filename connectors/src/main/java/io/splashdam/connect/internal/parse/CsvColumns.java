@@ -149,6 +149,9 @@ public final class CsvColumns extends AbstractList<String> {
 
     /** Returns -1 if the field is missing or not plain. */
     private static int fieldEnd(byte[] record, int from, char separator) {
+        if (from < record.length && record[from] == Formulas.ESCAPE) {
+            return -1;
+        }
         int at = from;
         for (; at < record.length && record[at] != separator; at++) {
             byte character = record[at];

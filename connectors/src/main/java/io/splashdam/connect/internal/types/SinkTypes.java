@@ -81,6 +81,10 @@ final class SinkTypes {
                 sink.format() == FileSink.Format.CSV || sink.format() == FileSink.Format.PARQUET,
                 "types",
                 "format=csv or parquet");
+        properties.warnUnless(sink.format() == FileSink.Format.CSV, "csv.escape.formulas", "format=csv");
+        if (!properties.flag("csv.escape.formulas", true)) {
+            sink = sink.withoutFormulaEscapes();
+        }
         String nullValues = properties.text("behavior.on.null.values", "fail");
         if (nullValues.equalsIgnoreCase("ignore")) {
             sink = sink.skippingNullValues();

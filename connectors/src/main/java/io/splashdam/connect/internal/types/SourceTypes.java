@@ -117,7 +117,7 @@ final class SourceTypes {
         String key = connectorProperties.optional("key");
         CsvLines csv = csv(connectorProperties, key);
         connectorProperties.warnUnless(format.matches("json|csv|parquet"), "key", "format=json, csv or parquet");
-        for (String setting : List.of("separator", "skip", "names", "nullstr", "null.padding", "locale")) {
+        for (String setting : List.of("separator", "skip", "names", "nullstr", "null.padding", "locale", "escape.formulas")) {
             connectorProperties.warnUnless(format.equals("csv"), "csv." + setting, "format=csv");
         }
         return switch (format) {
@@ -147,7 +147,8 @@ final class SourceTypes {
                 connectorProperties.list("csv.nullstr"),
                 connectorProperties.flag("csv.null.padding"),
                 locale == null ? null : Locale.forLanguageTag(locale.replace('_', '-')),
-                connectorProperties.list("csv.locale.columns"));
+                connectorProperties.list("csv.locale.columns"),
+                connectorProperties.flag("csv.escape.formulas", true));
     }
 
     static Database database(ConnectorProperties connectorProperties) {

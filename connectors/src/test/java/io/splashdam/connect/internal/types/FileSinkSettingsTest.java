@@ -22,6 +22,14 @@ class FileSinkSettingsTest {
     }
 
     @Test
+    void exactTextsInCsvDoNotChangeTheFingerprint() {
+        FileSink csv = FileSink.into("out").as(FileSink.Format.CSV);
+
+        assertThat(fileSink(Map.of("format", "csv", "csv.escape.formulas", "false"))).hasFieldOrPropertyWithValue("escapesFormulas", false);
+        assertThat(csv.withoutFormulaEscapes().fingerprint()).isEqualTo(csv.fingerprint());
+    }
+
+    @Test
     void theSettingsOfAFileSinkEqualItsMethods() {
         assertThat(fileSink(Map.of(
                         "format",

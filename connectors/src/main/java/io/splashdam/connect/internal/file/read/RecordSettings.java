@@ -48,6 +48,7 @@ public record RecordSettings(RecordFormat format, @Nullable Charset charset, int
         return (csv.skippedLines() == 0 ? "" : ", csv.skip=" + csv.skippedLines())
                 + (csv.names().isEmpty() ? "" : ", csv.names=" + csv.names())
                 + (csv.nullTexts().isEmpty() ? "" : ", csv.nullstr=" + csv.nullTexts())
+                // csv.escape.formulas is left out, so that a source can keep its earlier records by turning it off.
                 + (csv.hasNullPadding() ? ", csv.null.padding=true" : "")
                 + (locale == null
                         ? ""

@@ -185,14 +185,14 @@ final class BucketSinkLock implements FileSinkLock {
     }
 
     @Override
-    public void finish(Entry entry, Columns columns) throws IOException {
+    public void finish(Entry entry, Columns columns, boolean escapesFormulas) throws IOException {
         FileChannel open = openFiles.get(entry.partition());
         if (open == null || saved.entries().contains(entry)) {
             return;
         }
         String folder = writer + "-" + ++folders;
         hasFailed = true;
-        upload(open, entry, columns, staging.resolve(folder));
+        upload(open, entry, columns, escapesFormulas, staging.resolve(folder));
         openFiles.remove(entry.partition());
         open.close();
         save(withoutOpenFiles(), folder);
@@ -201,7 +201,7 @@ final class BucketSinkLock implements FileSinkLock {
         hasFailed = false;
     }
 
-    private static void upload(FileChannel open, Entry entry, Columns columns, Location folder) throws IOException {
+    private static void upload(FileChannel open, Entry entry, Columns columns, boolean escapesFormulas, Location folder) throws IOException {
         String name = entry.finalName() + SinkFiles.NEW;
         Format format = entry.conversion();
         if (format == null) {
@@ -212,7 +212,7 @@ final class BucketSinkLock implements FileSinkLock {
             }
             return;
         }
-        Conversion conversion = new Conversion(open, entry, format, columns);
+        Conversion conversion = new Conversion(open, entry, format, columns, escapesFormulas);
         for (String dateFolder : conversion.folders()) {
             try (Upload upload = folder.resolve(dateFolder.isEmpty() ? name : dateFolder + "/" + name)
                     .create()) {

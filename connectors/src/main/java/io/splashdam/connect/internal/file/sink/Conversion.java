@@ -53,14 +53,16 @@ final class Conversion {
     private final String name;
     private final Format format;
     private final Columns columns;
+    private final boolean escapesFormulas;
     private final Map<String, List<Run>> runsByFolder;
 
     /** Finds the records of an open file, which the caller closes. */
-    Conversion(FileChannel open, Entry entry, Format format, Columns columns) throws IOException {
+    Conversion(FileChannel open, Entry entry, Format format, Columns columns, boolean escapesFormulas) throws IOException {
         this.open = open;
         this.name = entry.openName();
         this.format = format;
         this.columns = columns;
+        this.escapesFormulas = escapesFormulas;
         this.runsByFolder = index(entry.bytes());
     }
 
@@ -76,9 +78,9 @@ final class Conversion {
     }
 
     /** Loads the writer of a format with columns. */
-    static RowWriter.Factory writerOf(Format format) throws IOException {
+    static RowWriter.Factory writerOf(Format format, boolean escapesFormulas) throws IOException {
         return format == Format.CSV
-                ? CsvWriter::new
+                ? (file, types) -> new CsvWriter(file, types, escapesFormulas)
                 : ServiceLoader.load(RowWriter.Factory.class, Conversion.class.getClassLoader())
                         .findFirst()
                         .orElseThrow(() -> new IOException(
@@ -86,13 +88,13 @@ final class Conversion {
     }
 
     /** Does what is left of a conversion on a disk, which may be nothing. */
-    static void finish(Path directory, Entry entry, Format format, Columns columns) throws IOException {
+    static void finish(Path directory, Entry entry, Format format, Columns columns, boolean escapesFormulas) throws IOException {
         Path open = directory.resolve(entry.openName());
         Path staged = directory.resolve(entry.openName() + ".staged");
         if (Files.exists(open)) {
             Files.createDirectories(staged);
             try (FileChannel records = FileChannel.open(open)) {
-                new Conversion(records, entry, format, columns).stage(staged);
+                new Conversion(records, entry, format, columns, escapesFormulas).stage(staged);
             }
             force(staged);
             force(directory);
@@ -153,7 +155,7 @@ final class Conversion {
         List<Run> runs = Objects.requireNonNull(runsByFolder.get(folder));
         OutputStream out = new BufferedOutputStream(file);
         if (format.hasColumns()) {
-            try (RowWriter rows = writerOf(format).open(out, columns.types())) {
+            try (RowWriter rows = writerOf(format, escapesFormulas).open(out, columns.types())) {
                 read(runs, value -> rows.write(columns.row(value)));
             }
         } else {

@@ -95,11 +95,11 @@ final class DiskSinkLock implements FileSinkLock {
     }
 
     @Override
-    public void finish(Entry entry, Columns columns) throws IOException {
+    public void finish(Entry entry, Columns columns, boolean escapesFormulas) throws IOException {
         Path file = directory.resolve(entry.openName());
         Format conversion = entry.conversion();
         if (conversion != null) {
-            Conversion.finish(directory, entry, conversion, columns);
+            Conversion.finish(directory, entry, conversion, columns, escapesFormulas);
         } else if (Files.exists(file)) {
             try (FileChannel open = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 open.truncate(entry.bytes()).force(true);

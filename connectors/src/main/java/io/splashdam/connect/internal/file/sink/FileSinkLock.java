@@ -45,7 +45,7 @@ public interface FileSinkLock extends AutoCloseable {
     void append(Entry entry, byte[] bytes) throws IOException;
 
     /** Gives a stored file its final name, without the rest of a failed write. It may already have been finished, or even removed. */
-    void finish(Entry entry, Columns columns) throws IOException;
+    void finish(Entry entry, Columns columns, boolean escapesFormulas) throws IOException;
 
     /** Implements {@link io.splashdam.pipeline.connector.BufferingSink#unsavedOffsets}. */
     Map<TopicPartition, Long> unsavedOffsets();

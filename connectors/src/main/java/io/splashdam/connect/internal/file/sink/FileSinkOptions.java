@@ -23,7 +23,8 @@ public record FileSinkOptions(
         Map<String, FieldType> types,
         @Nullable DateTimeFormatter folders,
         ZoneId zone,
-        boolean skipsNullValues) {
+        boolean skipsNullValues,
+        boolean escapesFormulas) {
     /** The content of the files. {@link Written} stores the names of these constants. */
     public enum Format {
         TEXT,

@@ -68,7 +68,7 @@ public final class FileSinkWriter implements RewindableSink, BufferingSink {
             throws IOException {
         if (sink.format().hasColumns()) {
             // A missing module must be reported before a record is accepted.
-            Conversion.writerOf(sink.format());
+            Conversion.writerOf(sink.format(), sink.escapesFormulas());
         }
 
         FileSinkLock lock = FileSinkLock.take(directory, context.id());
@@ -130,7 +130,7 @@ public final class FileSinkWriter implements RewindableSink, BufferingSink {
         if (entry.conversion() != null) {
             settleColumns();
         }
-        lock.finish(entry, columns);
+        lock.finish(entry, columns, sink.escapesFormulas());
     }
 
     private void settleColumns() throws IOException {
