@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Finds share groups that have recently given up records after their last delivery. Used by one thread at a time. */
 public final class ExhaustionCheck implements Check {
@@ -24,12 +25,16 @@ public final class ExhaustionCheck implements Check {
     @Override
     public List<Finding> findings(Snapshot snapshot) {
         Map<String, Long> counts = new HashMap<>();
+        Map<Subject, Set<String>> topics = new HashMap<>();
         for (GroupState group : snapshot.groups().values()) {
             if (group.exhausted() > 0) {
                 counts.put(group.id(), group.exhausted());
+                topics.put(Subject.ofGroup(group.id()), group.topicsWith(each -> each.exhausted() > 0));
             }
         }
-        return findings(counts, snapshot.timeMs());
+        return findings(counts, snapshot.timeMs()).stream()
+                .map(finding -> finding.withTopics(topics.getOrDefault(finding.subject(), Set.of())))
+                .toList();
     }
 
     List<Finding> findings(Map<String, Long> counts, long nowMs) {

@@ -15,7 +15,6 @@ import io.splashdam.console.snapshot.GroupState.Progress;
 import io.splashdam.console.snapshot.Snapshot;
 import io.splashdam.console.watch.History;
 import io.splashdam.console.watch.Monitor;
-import io.splashdam.console.watch.Series.Metric;
 import io.splashdam.console.watch.Subject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -131,7 +130,7 @@ public final class GroupsApi {
                                 GroupState::rate,
                                 "growth",
                                 GroupState::growth))
-                .map(group -> row(snapshot, group));
+                .map(group -> row(call, snapshot, group));
     }
 
     private Details details(Call call) {
@@ -149,8 +148,8 @@ public final class GroupsApi {
                         Map.of("lag", each -> (double) each.lag(), "lagMs", each -> (double) each.lagMs()))
                 .map(each -> partitionRow(each, owners.getOrDefault(each.topic() + "-" + each.partition(), List.of())));
         return new Details(
-                row(snapshot, group),
-                partitions,
+                row(call, snapshot, group),
+ partitions,
                 group.hasMembers() && all.isEmpty() ? -1 : all.size(),
                 all.stream()
                         .limit(MAX_MEMBERS)
@@ -160,15 +159,15 @@ public final class GroupsApi {
                                 each.host().replace("/", ""),
                                 each.assignment().size()))
                         .toList(),
-                monitor.history().of(Metric.GROUP_LAG.of(group.id())),
-                monitor.history().of(Metric.GROUP_LAG_MS.of(group.id())));
+                monitor.history().lagOf(group),
+                monitor.history().lagMsOf(group));
     }
 
     private static PartitionRow partitionRow(Progress progress, List<String> clientIds) {
         return new PartitionRow(progress, clientIds.isEmpty() ? "" : clientIds.get(0), clientIds.size());
     }
 
-    private Row row(Snapshot snapshot, GroupState group) {
+    private Row row(Call call, Snapshot snapshot, GroupState group) {
         Subject subject = Subject.ofGroup(group.id());
         // An embedded application or sink commits offsets without joining its group.
         String state = !group.hasMembers() && snapshot.isOfPipeline(group.id()) ? "Running" : group.state();
@@ -189,7 +188,7 @@ public final class GroupsApi {
                 group.isBlocked(),
                 group.partitions().filter(each -> each.highWatermark() < 0).count(),
                 monitor.findings().stream()
-                        .anyMatch(finding -> finding.subject().equals(subject)));
+                        .anyMatch(finding -> finding.subject().equals(subject) && finding.isVisible(call.user()::allows)));
     }
 
     private GroupState currentGroup(Call call) {

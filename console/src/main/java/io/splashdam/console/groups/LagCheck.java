@@ -121,7 +121,7 @@ public final class LagCheck implements Check {
                         : "The group has no members. ")
                 + Words.lag(group.lag(), group.lagMs(), group.growth());
         return Optional.of(
-                Finding.slow(Subject.ofGroup(group.id()), "group.stopped", text).since(last.lastMs()));
+                Finding.slow(Subject.ofGroup(group.id()), "group.stopped", text).since(last.lastMs()).withTopics(laggingTopics(group)));
     }
 
     private static Optional<Finding> behind(GroupState group) {
@@ -135,7 +135,7 @@ public final class LagCheck implements Check {
         String text = Words.count(group.deleted(), "offset")
                 + " were deleted before the group had committed them, so it has probably missed their records. Raise the retention, or consume faster.";
         return Optional.of(
-                Finding.bad(Subject.ofGroup(group.id()), "group.missed", text).withPatience(PATIENCE_MS));
+                Finding.bad(Subject.ofGroup(group.id()), "group.missed", text).withPatience(PATIENCE_MS).withTopics(group.topicsWith(each -> each.deleted() > 0)));
     }
 
     private static Optional<Finding> lagging(GroupState group) {
@@ -143,6 +143,11 @@ public final class LagCheck implements Check {
                 .map(lag -> group.isBlocked()
                         ? Lagging.finding(
                                 lag.subject(), "An open transaction blocks it; see Transactions. " + lag.text())
-                        : lag);
+                        : lag)
+                .map(lag -> lag.withTopics(laggingTopics(group)));
+    }
+
+    private static Set<String> laggingTopics(GroupState group) {
+        return group.topicsWith(each -> each.lag() > 0);
     }
 }

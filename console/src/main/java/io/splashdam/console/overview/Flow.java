@@ -50,7 +50,7 @@ record Flow(int height, List<Box> boxes, List<Link> links, int omittedLinks) {
     }
 
     static Flow of(Snapshot snapshot, List<Finding> findings, Predicate<Permission> isAllowed, Layouts layouts) {
-        List<Transfer> all = transfers(snapshot);
+        List<Transfer> all = transfers(snapshot, isAllowed);
         all.removeIf(each -> !isAllowed.test(each.from().subject().permission())
                 || !isAllowed.test(each.to().subject().permission()));
         // Only the magnitude of a rate counts, so that the selection does not change each second.
@@ -101,7 +101,7 @@ record Flow(int height, List<Box> boxes, List<Link> links, int omittedLinks) {
         return null;
     }
 
-    private static List<Transfer> transfers(Snapshot snapshot) {
+    private static List<Transfer> transfers(Snapshot snapshot, Predicate<Permission> isAllowed) {
         List<Transfer> all = new ArrayList<>();
         snapshot.applications().values().forEach(application -> addApplication(application, all));
         for (ConnectorState connector : snapshot.connectors().values()) {
@@ -122,7 +122,8 @@ record Flow(int height, List<Box> boxes, List<Link> links, int omittedLinks) {
         }
         for (GroupState group : snapshot.groups().values()) {
             if ((group.hasMembers() || group.rate() > 0) && !snapshot.isOfPipeline(group.id())) {
-                Party party = new Party("consumer", Subject.ofGroup(group.id()), group.lagMs());
+                long lagMs = group.withTopics(topic -> isAllowed.test(Permission.ofTopic(topic))).lagMs();
+                Party party = new Party("consumer", Subject.ofGroup(group.id()), lagMs);
                 group.readings().stream()
                         .filter(each -> isShown(snapshot, each.topic()))
                         .forEach(each -> all.add(new Transfer(topic(each.topic()), party, each.rate())));

@@ -63,7 +63,7 @@ public final class OverviewApi {
 
     record Name(String kind, Subject subject) {}
 
-    private record Lag(Subject subject, Series series, long lagMs) {}
+    private record Lag(Subject subject, Function<History, History.Points> points, long lagMs) {}
 
     public OverviewApi(Monitor monitor, boolean hasBroker, BooleanSupplier hasSchemas) {
         this.monitor = monitor;
@@ -127,10 +127,10 @@ public final class OverviewApi {
             history.put("produceP99Ms", monitor.history().of(Metric.PRODUCE_P99_MS.ofCluster()));
             history.put("diskUsage", monitor.history().of(Metric.DISK_USAGE.ofCluster()));
         }
-        Optional<Lag> highest = lags(snapshot)
-                .filter(lag -> user.allows(lag.subject().permission()))
+        Optional<Lag> highest = lags(snapshot, user)
+.filter(lag -> user.allows(lag.subject().permission()))
                 .max(Comparator.comparingLong(Lag::lagMs));
-        highest.ifPresent(lag -> history.put("lagMs", monitor.history().of(lag.series())));
+        highest.ifPresent(lag -> history.put("lagMs", lag.points().apply(monitor.history())));
         return new Overview(
                 snapshot.timeMs(),
                 findings.size(),
@@ -142,23 +142,23 @@ public final class OverviewApi {
                 history);
     }
 
-    private static Stream<Lag> lags(Snapshot snapshot) {
+    private static Stream<Lag> lags(Snapshot snapshot, User user) {
         return Stream.concat(
                 snapshot.applications().values().stream()
                         .map(each -> new Lag(
                                 Subject.ofApplication(each.id()),
-                                Metric.APPLICATION_LAG_MS.of(each.id()),
+                                history -> history.of(Metric.APPLICATION_LAG_MS.of(each.id())),
                                 each.lagMs())),
                 snapshot.groups().values().stream()
                         .filter(each ->
                                 each.hasMembers() && !snapshot.applications().containsKey(each.id()))
-                        .map(each ->
-                                new Lag(Subject.ofGroup(each.id()), Metric.GROUP_LAG_MS.of(each.id()), each.lagMs())));
+                        .map(each -> each.withTopics(topic -> user.allows(Permission.ofTopic(topic))))
+.map(each -> new Lag(Subject.ofGroup(each.id()), history -> history.lagMsOf(each), each.lagMs())));
     }
 
     private List<Finding> findings(User user) {
         return monitor.findings().stream()
-                .filter(finding -> user.allows(finding.subject().permission()))
+                .filter(finding -> finding.isVisible(user::allows))
                 .toList();
     }
 

@@ -2,7 +2,9 @@ package io.splashdam.console.snapshot;
 
 import io.splashdam.console.report.NodeReport;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes a consumer group. Type and state have Kafka's names. */
@@ -87,6 +89,11 @@ public record GroupState(String id, String type, String state, int coordinator, 
 
     public double growth() {
         return readings.stream().mapToDouble(Reading::growth).sum();
+    }
+
+    /** Returns the topics in which a partition meets a condition. */
+    public Set<String> topicsWith(Predicate<Progress> condition) {
+        return partitions().filter(condition).map(Progress::topic).collect(Collectors.toSet());
     }
 
     /** Returns this group with only some of its topics. */

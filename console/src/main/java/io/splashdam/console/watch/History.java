@@ -1,11 +1,13 @@
 package io.splashdam.console.watch;
 
+import io.splashdam.console.snapshot.GroupState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +89,29 @@ public final class History {
             }
         }
         return points;
+    }
+
+    /** Returns the lag of a group in the topics that it has: the sum of their records. */
+    public Points lagOf(GroupState group) {
+        return combine(Series.Metric.GROUP_LAG, group, Double::sum);
+    }
+
+    /** Returns the lag of a group in the topics that it has: the longest of their times. */
+    public Points lagMsOf(GroupState group) {
+        return combine(Series.Metric.GROUP_LAG_MS, group, Math::max);
+    }
+
+    private synchronized Points combine(Series.Metric metric, GroupState group, DoubleBinaryOperator operator) {
+        List<Series> ofTopics = group.readings().stream()
+                .map(reading -> metric.of(group.id(), reading.topic()))
+                .toList();
+        double[] values = new double[frames.size()];
+        for (Series series : ofTopics) {
+            Column column = columns.get(series);
+            Arrays.setAll(values, i -> operator.applyAsDouble(values[i], value(column, frames.get(i))));
+        }
+        return new Points(
+                frames.stream().map(Frame::timeMs).toList(), Arrays.stream(values).boxed().toList());
     }
 
     /** Returns the last value up to a time, or NaN. */

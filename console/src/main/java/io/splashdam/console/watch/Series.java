@@ -5,12 +5,14 @@ import io.splashdam.console.snapshot.GroupState;
 import io.splashdam.console.snapshot.Snapshot;
 import io.splashdam.console.snapshot.Step;
 import io.splashdam.console.snapshot.TopicState;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ObjDoubleConsumer;
 
-/** Identifies a number that the history records. {@code step} is empty except for the steps of an application. */
-public record Series(Metric metric, String name, String step) {
+/** Identifies a number that the history records. {@code part} is the step of an application, the topic of a group, or empty. */
+public record Series(Metric metric, String name, String part) {
     /** Lists what is recorded. */
     public enum Metric {
         MESSAGES_IN,
@@ -35,8 +37,8 @@ public record Series(Metric metric, String name, String step) {
             return of(name, "");
         }
 
-        public Series of(String application, String step) {
-            return new Series(this, application, step);
+        public Series of(String name, String part) {
+            return new Series(this, name, part);
         }
     }
 
@@ -69,11 +71,17 @@ public record Series(Metric metric, String name, String step) {
         });
         snapshot.connectors().forEach((id, connector) -> out.accept(Metric.CONNECTOR_RATE.of(id), connector.rate()));
         snapshot.topics().forEach((name, topic) -> out.accept(Metric.TOPIC_RATE.of(name), topic.rate()));
-        for (GroupState group : snapshot.groups().values()) {
+        // Each topic of a group has its own series, because users see different topics. Groups with many topics come last.
+        List<GroupState> groups = snapshot.groups().values().stream()
+                .sorted(Comparator.comparingInt(group -> group.readings().size()))
+                .toList();
+        for (GroupState group : groups) {
             // Abandoned groups always have a lag, and would leave no room for later series.
             if (group.hasMembers() || group.rate() > 0 || values.size() < History.MAX_SERIES / 2) {
-                out.accept(Metric.GROUP_LAG.of(group.id()), (double) group.lag());
-                out.accept(Metric.GROUP_LAG_MS.of(group.id()), (double) group.lagMs());
+                for (GroupState.Reading reading : group.readings()) {
+                    out.accept(Metric.GROUP_LAG.of(group.id(), reading.topic()), (double) reading.lag());
+                    out.accept(Metric.GROUP_LAG_MS.of(group.id(), reading.topic()), (double) reading.lagMs());
+                }
             }
         }
         return values;

@@ -2,6 +2,7 @@ package io.splashdam.console.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.console.http.Permission;
 import io.splashdam.console.snapshot.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -144,6 +145,16 @@ class FindingsTest {
         shop.isConsuming = false;
         shop.transactionOffset = shop.committed;
         assertThat(shop.watch(90).get(0).text()).startsWith("An open transaction blocks it");
+    }
+
+    @Test
+    void theLagOfAGroupIsNotShownToAUserWhoMayNotSeeItsTopic() {
+        shop.isConsuming = false;
+
+        Finding lag = shop.watch(120).getFirst();
+
+        assertThat(lag.isVisible(any -> true)).isTrue();
+        assertThat(lag.isVisible(Permission.ofGroup("billing")::equals)).isFalse();
     }
 
     @Test
