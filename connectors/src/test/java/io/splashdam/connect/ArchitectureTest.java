@@ -84,6 +84,11 @@ class ArchitectureTest {
                     "..pipeline.internal.reset",
                     "..pipeline.internal.runtime");
 
+    /** The messages of connectors contain values, columns and file names, so they need an {@code EscapingLogger}. */
+    @ArchTest
+    static final ArchRule loggersEscapeControlCharacters =
+            noClasses().should().dependOnClassesThat().haveFullyQualifiedName("org.slf4j.LoggerFactory");
+
     @ArchTest
     static final ArchRule formatsArePure = noClasses()
             .that()

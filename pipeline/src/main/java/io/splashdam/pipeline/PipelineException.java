@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.streams.errors.StreamsException;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class PipelineException extends StreamsException {
 
     /** Creates an exception. */
     public PipelineException(Reason reason, String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(Printable.lines(message), cause);
         this.reason = reason;
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.KafkaStreams;
 import java.util.List;
@@ -106,14 +107,14 @@ public record PipelineSummary(
 
     @Override
     public String toString() {
-        return recalculated()
-                + connectorLines(true, "source.", "read")
+        return Printable.lines(recalculated()
+ + connectorLines(true, "source.", "read")
                 + applications.stream().map(this::applicationLine).collect(Collectors.joining())
                 + connectorLines(false, "sink.", "written")
                 + unsent.stream().map(each -> each + "\n").collect(Collectors.joining())
                 + waiting.stream().map(each -> each + "\n").collect(Collectors.joining())
                 + differences.stream().map(each -> each + "\n").collect(Collectors.joining())
-                + stepTable();
+                + stepTable());
     }
 
     /** Returns a table of the steps whose output differs from their input, and their warnings. The text is empty if there are none. */

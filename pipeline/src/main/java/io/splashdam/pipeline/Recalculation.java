@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+import io.splashdam.broker.failure.Printable;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -53,6 +54,6 @@ public record Recalculation(List<Difference> differences, List<ResetReport.Step>
         differences.forEach(each -> text.append(each + "\n"));
         steps.forEach(step -> text.append(step.action() + " " + step.name() + ": " + step.detail() + "\n"));
         obstacles.forEach(each -> text.append("obstacle " + each + "\n"));
-        return text.toString();
+        return Printable.lines(text.toString());
     }
 }

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline;
 
 import io.splashdam.broker.console.StepReport;
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.pipeline.PipelineSummary.Step;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,6 @@ final class StepTable {
         return keys.isEmpty()
                 ? ""
                 : label + " has found no partner for some keys of its " + side + " side, such as "
-                        + String.join(", ", keys) + "\n";
+                        + Printable.line(String.join(", ", keys)) + "\n";
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.connector;
 
+import io.splashdam.broker.failure.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -39,9 +40,9 @@ public record InputReview(
 
     /** Copies the lists and the map. */
     public InputReview {
-        edits = List.copyOf(edits);
-        revisions = List.copyOf(revisions);
-        obstacles = List.copyOf(obstacles);
+        edits = edits.stream().map(Printable::line).toList();
+        revisions = revisions.stream().map(Printable::line).toList();
+        obstacles = obstacles.stream().map(Printable::line).toList();
         offsets = Map.copyOf(offsets);
     }
 }

@@ -1,17 +1,17 @@
 package io.splashdam.streams.embedded;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.MalformedBatchException;
 import io.splashdam.broker.record.RecordCursor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs records that were skipped because they are malformed. The broker rejects such batches. A partition can still
  * contain some that were copied from an Apache Kafka broker, which accepts several kinds.
  */
 final class SkippedRecords {
-    private static final Logger log = LoggerFactory.getLogger(SkippedRecords.class);
+    private static final Logger log = EscapingLogger.of(SkippedRecords.class);
 
     private SkippedRecords() {}
 

@@ -1,16 +1,16 @@
 package io.splashdam.streams.errors;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Skips records that cannot be deserialized. They are counted, logged, and sent to the dead letter topic if there is
  * one. Thread-safe.
  */
 public class LogAndContinueExceptionHandler implements DeserializationExceptionHandler {
-    private final FailureLog log = new FailureLog(LoggerFactory.getLogger(LogAndContinueExceptionHandler.class));
+    private final FailureLog log = new FailureLog(EscapingLogger.of(LogAndContinueExceptionHandler.class));
     private volatile @Nullable String deadLetterTopic;
 
     @Override

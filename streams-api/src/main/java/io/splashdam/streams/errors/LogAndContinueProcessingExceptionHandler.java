@@ -1,9 +1,9 @@
 package io.splashdam.streams.errors;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.streams.processor.api.Record;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Skips records at which an operator has thrown an exception. They are counted, logged, and sent to the dead letter
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  */
 public class LogAndContinueProcessingExceptionHandler implements ProcessingExceptionHandler {
     private final FailureLog log =
-            new FailureLog(LoggerFactory.getLogger(LogAndContinueProcessingExceptionHandler.class));
+            new FailureLog(EscapingLogger.of(LogAndContinueProcessingExceptionHandler.class));
     private volatile @Nullable String deadLetterTopic;
 
     @Override

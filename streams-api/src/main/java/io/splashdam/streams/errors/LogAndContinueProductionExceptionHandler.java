@@ -1,9 +1,9 @@
 package io.splashdam.streams.errors;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Skips records that cannot be written. Kafka Streams does not have this class. They are counted, logged, and sent to
@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  */
 public class LogAndContinueProductionExceptionHandler implements ProductionExceptionHandler {
     private final FailureLog log =
-            new FailureLog(LoggerFactory.getLogger(LogAndContinueProductionExceptionHandler.class));
+            new FailureLog(EscapingLogger.of(LogAndContinueProductionExceptionHandler.class));
     private volatile @Nullable String deadLetterTopic;
 
     @Override

@@ -7,6 +7,7 @@ import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.console.LookReport;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.broker.observe.MetricPage;
 import io.splashdam.streams.engine.app.InstanceReporter;
 import io.splashdam.streams.engine.app.Lifecycle;
@@ -21,11 +22,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Presents an instance of an application on an HTTP server. Thread-safe. */
 final class ShownApplication implements ApplicationPages {
-    private static final Logger log = LoggerFactory.getLogger(ShownApplication.class);
+    private static final Logger log = EscapingLogger.of(ShownApplication.class);
 
     private final Lifecycle app;
     private final HttpUsers readers;

@@ -1,6 +1,7 @@
 package io.splashdam.shell;
 
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.failure.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,18 +13,18 @@ public final class CommandFailure extends RuntimeException {
     private final ExitCode exitCode;
 
     /**
-     * Creates a failure. Line breaks in the texts are replaced by spaces.
+     * Creates a failure. Line breaks in the texts are replaced by spaces, and other control characters are escaped.
      *
      * @param what what happened, and where
      * @param remedy what the user can do, without a full stop; empty if there is no advice
      */
     public CommandFailure(ExitCode exitCode, String what, String remedy) {
-        super(oneLine(remedy.isEmpty() ? what : what + "; " + remedy));
+        super(Printable.line(oneLine(remedy.isEmpty() ? what : what + "; " + remedy)));
         this.exitCode = exitCode;
     }
 
     private CommandFailure(ExitCode exitCode, String lines) {
-        super(lines);
+        super(Printable.lines(lines));
         this.exitCode = exitCode;
     }
 
@@ -50,7 +51,7 @@ public final class CommandFailure extends RuntimeException {
 
     /** Returns a copy whose text continues with indented lines. */
     public CommandFailure withDetails(List<String> lines) {
-        return new CommandFailure(exitCode, line() + "\n    " + String.join("\n    ", lines));
+        return new CommandFailure(exitCode, line() + "\n    " + String.join("\n    ", lines.stream().map(Printable::line).toList()));
     }
 
     /** Returns the exit code of the process. */

@@ -1,5 +1,6 @@
 package io.splashdam.shell;
 
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.broker.storage.Location;
 import io.splashdam.broker.storage.Schemes;
 import java.io.IOException;
@@ -92,7 +93,7 @@ public final class CommandShell {
         String command = problem.getCommandLine().getCommandSpec().qualifiedName();
         String what = String.valueOf(problem.getMessage()).replaceAll("\\s*[\\r\\n]+\\s*", " ");
         String nearest = nearestCommand(problem);
-        terminal.err().println(command + ": " + what + nearest + "; see `" + command + " --help`");
+        terminal.err().println(command + ": " + Printable.line(what) + nearest + "; see `" + command + " --help`");
         return ExitCode.USAGE.number();
     }
 
@@ -140,7 +141,7 @@ public final class CommandShell {
     private static String stackOf(Exception thrown) {
         var text = new StringWriter();
         thrown.printStackTrace(new PrintWriter(text));
-        return text.toString();
+        return Printable.lines(text.toString().replace("\tat ", "    at ").replace("\t... ", "    ... "));
     }
 
     private static String version() {

@@ -1,5 +1,6 @@
 package io.splashdam.shell;
 
+import io.splashdam.broker.failure.Printable;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,14 +19,14 @@ public final class Table {
         this.headings = List.of(headings);
     }
 
-    /** Adds a row, with one cell for each heading. Empty cells are printed as "-". */
+    /** Adds a row, with one cell for each heading. Empty cells are printed as "-", and control characters are escaped. */
     public void row(Object... cells) {
         if (cells.length != headings.size()) {
             throw new IllegalArgumentException("Expected " + headings.size() + " cells, but got " + cells.length);
         }
         var row = new ArrayList<String>(cells.length);
         for (Object cell : cells) {
-            String text = String.valueOf(cell);
+            String text = Printable.line(String.valueOf(cell));
             row.add(text.isEmpty() ? "-" : text);
         }
         rows.add(row);

@@ -25,6 +25,14 @@ class TableTest {
         assertThat(printed(table)).isEqualTo("A  B\n-  x\n");
     }
 
+    @Test
+    void controlCharactersAreEscaped() {
+        var table = new Table("A");
+        table.row("a\033[2J\nb");
+
+        assertThat(printed(table)).isEqualTo("A\na\\u001b[2J\\nb\n");
+    }
+
     private static String printed(Table table) {
         var out = new ByteArrayOutputStream();
         table.print(new PrintStream(out, true, UTF_8));

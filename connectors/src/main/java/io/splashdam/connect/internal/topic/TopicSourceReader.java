@@ -1,6 +1,7 @@
 package io.splashdam.connect.internal.topic;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceOutput;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads all partitions of a topic of another cluster, including partitions that are added later.
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * topic, because the offsets are invalid after the topic was deleted and created again.
  */
 public final class TopicSourceReader implements Source {
-    private static final Logger log = LoggerFactory.getLogger(TopicSourceReader.class);
+    private static final Logger log = EscapingLogger.of(TopicSourceReader.class);
     private static final long WAIT_MS = 50;
 
     /** How often the reader checks for new partitions and for a new topic with the same name. */

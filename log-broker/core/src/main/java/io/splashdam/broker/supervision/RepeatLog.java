@@ -1,5 +1,6 @@
 package io.splashdam.broker.supervision;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.broker.observe.EventLine;
 import java.util.Arrays;
@@ -12,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
@@ -36,7 +36,7 @@ public final class RepeatLog {
     private boolean isScheduled;
 
     private RepeatLog(String name) {
-        logger = LoggerFactory.getLogger(name);
+        logger = EscapingLogger.of(name);
     }
 
     /** Returns the log of a class. */

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.command;
 
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.internal.recalculate.Refusals;
@@ -75,7 +76,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
 
     private void printAnswer(PipelinePlan plan) {
         out.println();
-        out.println(plan.answer());
+        out.println(Printable.lines(plan.answer()));
         Recalculation recalculation = plan.recalculation();
         if (recalculation.steps().isEmpty()) {
             return;
@@ -96,7 +97,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
         Table table = new Table("ACTION", "PART", "DETAIL");
         recalculation.steps().forEach(step -> table.row(step.action(), step.name(), step.detail()));
         table.print(out);
-        recalculation.obstacles().forEach(each -> out.println("obstacle " + each));
+        recalculation.obstacles().forEach(each -> out.println(Printable.line("obstacle " + each)));
     }
 
     private void printStates(PipelinePlan plan) {
@@ -143,7 +144,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
         skips.stream()
                 .limit(MAX_SHOWN_SKIPS)
                 .forEach(skip ->
-                        out.println("  " + skip.part() + ": " + skip.error().replaceAll("\\p{Cntrl}", " ")));
+                        out.println("  " + skip.part() + ": " + Printable.line(skip.error())));
         if (skips.size() > MAX_SHOWN_SKIPS) {
             out.println("  -o json lists all");
         }

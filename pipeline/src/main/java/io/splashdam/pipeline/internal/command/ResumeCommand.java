@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConsoleOptions;
 import io.splashdam.shell.ExitCode;
@@ -66,7 +67,7 @@ public final class ResumeCommand implements Runnable {
                     pause.path("record").asText(),
                     pause.path("deadLetterTopic").asText(),
                     // Whoever can write a record chooses a part of this text.
-                    pause.path("cause").asText().replaceAll("\\p{Cntrl}", " "));
+                    Printable.line(pause.path("cause").asText()));
         }
     }
 
@@ -143,6 +144,6 @@ public final class ResumeCommand implements Runnable {
         String action = isSkipping
                 ? " continues, and moves " + row.record + " to topic " + row.deadLetterTopic + " with its next commit"
                 : " tries again";
-        terminal.out().println(output.isJson() ? Json.line(row) : row.part + action);
+        terminal.out().println(output.isJson() ? Json.line(row) : Printable.line(row.part + action));
     }
 }

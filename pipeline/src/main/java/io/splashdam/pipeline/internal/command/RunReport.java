@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.command;
 
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.shell.Json;
@@ -32,7 +33,7 @@ record RunReport(Terminal terminal, boolean isJson, boolean showsAddresses, Look
 
     /** Receives a line from time to time during a long run. */
     void onProgress(String line) {
-        terminal.err().println(line);
+        terminal.err().println(Printable.line(line));
     }
 
     /**
@@ -45,7 +46,7 @@ record RunReport(Terminal terminal, boolean isJson, boolean showsAddresses, Look
             terminal.out().println(Json.line(summary));
         } else {
             terminal.out().print(summary);
-            dropped.forEach(terminal.out()::println);
+            dropped.stream().map(Printable::line).forEach(terminal.out()::println);
         }
         terminal.out().flush();
         if (summary.losses().isEmpty()

@@ -12,6 +12,7 @@ import static io.splashdam.pipeline.internal.lifecycle.RunState.REPLAYING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.SERVING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.SNAPSHOTTING;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
@@ -34,14 +35,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes a pipeline through its {@linkplain RunState states}. One thread calls {@link #serve} or {@link #run}, and takes the steps.
  * Any thread may read the summary, wait for the pipeline, and close it.
  */
 public final class PipelineRun implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(PipelineRun.class);
+    private static final Logger log = EscapingLogger.of(PipelineRun.class);
 
     private final PipelineDefinition definition;
 

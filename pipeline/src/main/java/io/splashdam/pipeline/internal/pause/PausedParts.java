@@ -2,6 +2,7 @@ package io.splashdam.pipeline.internal.pause;
 
 import io.splashdam.broker.console.PauseControl;
 import io.splashdam.broker.console.PauseReport;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelinePlan;
@@ -32,7 +33,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Supervises the parts of a pipeline in this process, and knows the pauses of the others. Thread-safe. The lock is not held while the log is used.
@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>In a service, a thread of its own retries temporary failures, and exchanges pauses with the other processes.
  */
 public final class PausedParts implements PauseControl, ConnectorSupervisor, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(PausedParts.class);
+    private static final Logger log = EscapingLogger.of(PausedParts.class);
     private static final long CHECK_MS = 1_000;
 
     private final PartGraph parts;

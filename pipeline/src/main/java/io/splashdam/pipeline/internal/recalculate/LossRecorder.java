@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.graph.Part;
@@ -18,11 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Records that a run has dropped or missed records, so that later runs report it too. Thread-safe. */
 final class LossRecorder {
-    private static final Logger log = LoggerFactory.getLogger(LossRecorder.class);
+    private static final Logger log = EscapingLogger.of(LossRecorder.class);
     private static final String LATE = "records were late";
     private static final String DELETED = "records were deleted before they were read";
 

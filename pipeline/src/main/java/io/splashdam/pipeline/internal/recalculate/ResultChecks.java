@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
@@ -21,14 +22,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the results of a pipeline follow from its code and its log, or says why they do not. It reviews them before and after
  * each run, and recalculates them. Used by the thread that runs the pipeline; any thread may read the findings and record losses.
  */
 public final class ResultChecks {
-    private static final Logger log = LoggerFactory.getLogger(ResultChecks.class);
+    private static final Logger log = EscapingLogger.of(ResultChecks.class);
 
     private final RecalculationKeys keys;
 

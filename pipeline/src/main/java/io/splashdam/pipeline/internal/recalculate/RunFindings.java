@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
@@ -13,12 +14,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Collects what the reviews and recalculations of a run add to its summary. Thread-safe. */
 final class RunFindings {
 
-    private static final Logger log = LoggerFactory.getLogger(RunFindings.class);
+    private static final Logger log = EscapingLogger.of(RunFindings.class);
 
     private final Map<String, Unsent> unsent = new ConcurrentSkipListMap<>();
 

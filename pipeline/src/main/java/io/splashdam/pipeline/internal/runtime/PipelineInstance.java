@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.runtime;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -36,7 +37,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds the applications, connectors, plugins and HTTP servers of a pipeline in this process. They start once. One thread takes the
@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * <p>Each wait ends with a {@link PipelineException} as soon as a part has failed or a stop has been requested.
  */
 public final class PipelineInstance implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(PipelineInstance.class);
+    private static final Logger log = EscapingLogger.of(PipelineInstance.class);
 
     /** The interval at which a wait looks at what sends no signal, such as offsets in the log and other processes. */
     private static final long RECHECK_MS = 10;

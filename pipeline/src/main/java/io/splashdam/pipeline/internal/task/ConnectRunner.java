@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.task;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.ConnectorStatus;
@@ -22,14 +23,13 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the connectors of a pipeline in this process, each in a thread of its own. Thread-safe. {@link #close} waits until the
  * connectors have finished their current write, but at most 30 s.
  */
 public final class ConnectRunner implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(ConnectRunner.class);
+    private static final Logger log = EscapingLogger.of(ConnectRunner.class);
     private static final long CLOSE_TIMEOUT_MS = 30_000;
 
     private final String applicationId;

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.task;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.PipelineException;
 import java.io.IOException;
 import java.util.Map;
@@ -7,11 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reports the failures of the connectors of a runner, and keeps the last one of each connector. Thread-safe. */
 public final class ConnectorFailures {
-    private static final Logger log = LoggerFactory.getLogger(ConnectorFailures.class);
+    private static final Logger log = EscapingLogger.of(ConnectorFailures.class);
 
     private final Map<String, Throwable> byName = new ConcurrentHashMap<>();
     private volatile boolean areReportedByCaller;

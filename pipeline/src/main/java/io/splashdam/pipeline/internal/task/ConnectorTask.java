@@ -1,6 +1,8 @@
 package io.splashdam.pipeline.internal.task;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.broker.storage.UnavailableException;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
@@ -23,7 +25,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a connector in a thread of its own, and retries after temporary failures.
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * interrupted, because an interrupt would close the file channels of an embedded log.
  */
 public abstract class ConnectorTask implements Runnable {
-    private static final Logger log = LoggerFactory.getLogger(ConnectorTask.class);
+    private static final Logger log = EscapingLogger.of(ConnectorTask.class);
     private static final long FOREVER_MS = 3_600_000;
     private static final long ELECTION_CHECK_MS = 100;
 
@@ -406,7 +407,7 @@ public abstract class ConnectorTask implements Runnable {
             return;
         }
         String earlier = error;
-        error = messageOf(failure);
+        error = errorOf(failure);
         moveTo(ConnectorState.RETRYING);
         retries.increment();
         hasTriedToOpen = true;
@@ -424,7 +425,7 @@ public abstract class ConnectorTask implements Runnable {
         releaseIfOpen();
         // The cause may be local, so another node gets its turn.
         leaveElection();
-        error = messageOf(failure);
+        error = errorOf(failure);
         if (supervisor().pausesOnFailure(name) && !needsNewProcess(failure)) {
             isPausedByFailure = true;
             hasTriedToOpen = true;
@@ -441,6 +442,11 @@ public abstract class ConnectorTask implements Runnable {
         return failure instanceof LogAccessFailure
                 || failure instanceof PipelineException
                 || failure instanceof OutOfMemoryError;
+    }
+
+    /** Returns the text for the status and the stored cause. Only a refusal of the pipeline has lines of its own. */
+    private static String errorOf(Throwable failure) {
+        return failure instanceof PipelineException ? messageOf(failure) : Printable.line(messageOf(failure));
     }
 
     private static String messageOf(Throwable failure) {

@@ -1,6 +1,8 @@
 package io.splashdam.pipeline.internal.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -21,7 +23,6 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles bad records as {@code errors.tolerance} says. The headers of dead letters are those of Kafka Connect ({@code
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DeadLetters {
     static final String PREFIX = "__connect.errors.";
-    private static final Logger log = LoggerFactory.getLogger(DeadLetters.class);
+    private static final Logger log = EscapingLogger.of(DeadLetters.class);
 
     private final String connector;
     private final String keyPrefix;
@@ -109,14 +110,15 @@ final class DeadLetters {
             }
             return settings.deadLetterTopic();
         }
-        String allowed = supervisor.get().deadLetterTopic(connector, record, place + ": " + reason);
+        String error = Printable.line(place + ": " + reason);
+        String allowed = supervisor.get().deadLetterTopic(connector, record, error);
         if (allowed == null) {
             // The commands of a pipeline add remedies of their own, which name the record.
             Remedy remedies = Remedy.flagOrJava(
                     "",
                     "; fix it, or skip such records with " + keyPrefix + "errors.tolerance=all, and save them with "
                             + keyPrefix + "errors.dead.letter.queue.topic.name=TOPIC");
-            throw new BadRecordException(record, place + ": " + reason + remedies);
+            throw new BadRecordException(record, error + remedies);
         }
         return allowed;
     }

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.task;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.connector.RowSink;
 import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.Sink;
@@ -15,14 +16,13 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports the first row of a sink whose value depends on the order in which partitions are read (ADR 183). One task reads
  * all partitions of a sink, so it sees all records of a row. Owned by the thread of that task.
  */
 final class RowOrderCheck {
-    private static final Logger log = LoggerFactory.getLogger(RowOrderCheck.class);
+    private static final Logger log = EscapingLogger.of(RowOrderCheck.class);
 
     /** Is enough for about 50,000 small rows. */
     private static final long MAX_BYTES = 16 << 20;

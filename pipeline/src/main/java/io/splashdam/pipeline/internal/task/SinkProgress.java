@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.Sink;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the progress of a sink in its consumer group, and checks the positions of the target against it.
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * thread of the connector's task.
  */
 public final class SinkProgress {
-    private static final Logger log = LoggerFactory.getLogger(SinkProgress.class);
+    private static final Logger log = EscapingLogger.of(SinkProgress.class);
     private static final String LIMIT = "@limit";
 
     /** The offset from which the target has been written. The entry is left out if that is 0. */

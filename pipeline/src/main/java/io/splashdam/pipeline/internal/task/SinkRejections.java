@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Header;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the dead letters for the records that a sink rejects.
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the thread of the {@link SinkTask}.
  */
 final class SinkRejections {
-    private static final Logger log = LoggerFactory.getLogger(SinkTask.class);
+    private static final Logger log = EscapingLogger.of(SinkTask.class);
 
     private final String name;
     private final DeadLetters deadLetters;

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.connector.OffsetRanges;
 import io.splashdam.pipeline.connector.RewindableSinkConnector.RewindableSink;
 import io.splashdam.streams.engine.log.LogClient;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes the records from a target that a rollback has withdrawn, or that the log has lost (ADR 187). Used once, by the
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * <p>The group gets the lower offsets first. After a crash, the target is then ahead of its group, and is rewound again.
  */
 final class SinkRewind {
-    private static final Logger log = LoggerFactory.getLogger(SinkRewind.class);
+    private static final Logger log = EscapingLogger.of(SinkRewind.class);
 
     private final String name;
     private final RewindableSink sink;

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.task;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
@@ -18,14 +19,13 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the progress of a source among the {@link PipelineRecords}. A task reads it after it has opened its transaction, which
  * fences earlier instances. The task writes it in the same transaction as the records. Used by one thread.
  */
 public final class SourceOffsets {
-    private static final Logger log = LoggerFactory.getLogger(SourceOffsets.class);
+    private static final Logger log = EscapingLogger.of(SourceOffsets.class);
 
     /** Named {@code SOURCE/PARTITION}. The other types have the name of the source. */
     private static final RecordType<Offset> OFFSET =

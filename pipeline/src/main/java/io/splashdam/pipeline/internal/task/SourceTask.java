@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.task;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
@@ -28,7 +29,6 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies records from a source to a topic. Records, source offsets and dead letters are written in one transaction, so
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * fails. Only the instances of a {@link Receiver} write at the same time.
  */
 public final class SourceTask extends ConnectorTask implements SourceOutput {
-    private static final Logger log = LoggerFactory.getLogger(SourceTask.class);
+    private static final Logger log = EscapingLogger.of(SourceTask.class);
     private static final int RECORD_OVERHEAD_BYTES = 32;
     private static final int MAX_SHOWN_OFFSETS = 3;
 

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.streams.engine.input.EndMarks;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.plan.order.Upstream;
@@ -23,7 +24,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Notifies the operators of an application that the input has ended, in topological order. Each operator receives all
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the thread that ends the application.
  */
 public final class EndOfInput {
-    private static final Logger log = LoggerFactory.getLogger(EndOfInput.class);
+    private static final Logger log = EscapingLogger.of(EndOfInput.class);
     private static final long CHECK_MS = 50;
 
     /** A caller that repeats a shorter timeout would repeat some requests for ever, and never see their responses. */

@@ -1,5 +1,7 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.broker.failure.EscapingLogger;
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.state.StateException;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
@@ -16,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. The lock of the {@link Lifecycle} guards the fields. Each transition notifies the threads that wait on that lock.
  */
 final class StateTransitions {
-    private static final Logger log = LoggerFactory.getLogger(KafkaStreams.class);
+    private static final Logger log = EscapingLogger.of(KafkaStreams.class);
 
     private final Object lock;
     private final InstanceContext context;
@@ -95,7 +97,8 @@ final class StateTransitions {
             } else if (cause instanceof StartFailure
                     || cause instanceof StateException
                     || cause instanceof ShutdownRequest) {
-                log.error("Application {} stops: {}", context.applicationId(), cause.getMessage());
+                // The explanation of a changed topology has several lines, which this logger would escape.
+                LoggerFactory.getLogger(StateTransitions.class).error("Application {} stops: {}", context.applicationId(), Printable.lines(String.valueOf(cause.getMessage())));
             } else {
                 log.error("Application {} stops: {}", context.applicationId(), cause.getMessage(), cause);
             }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.operator.FailedRecord;
@@ -9,7 +10,6 @@ import io.splashdam.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadE
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides with the user's handler whether a failed thread is replaced, and counts the failures.
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. The handler runs on the failed thread, without the lock of the {@link Lifecycle}.
  */
 final class ThreadFailures {
-    private static final Logger log = LoggerFactory.getLogger(KafkaStreams.class);
+    private static final Logger log = EscapingLogger.of(KafkaStreams.class);
 
     private final InstanceContext context;
     private final AtomicInteger failedThreads = new AtomicInteger();

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.changes.EarlierRuns;
 import io.splashdam.streams.engine.changes.Neighbors;
@@ -34,7 +35,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks regularly whether the source topics have changed: a topic has new partitions, has been deleted, or is new and
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. The checks run on a thread of their own, so that they do not delay records.
  */
 final class TopicWatch implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(TopicWatch.class);
+    private static final Logger log = EscapingLogger.of(TopicWatch.class);
 
     /** The time between two checks while a topic is missing, and the shortest time between two requested checks. */
     private static final long SHORT_INTERVAL_MS = 500;

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.async;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.async.CallOrder.QueuedCall;
 import io.splashdam.streams.engine.metrics.CallMeter;
@@ -31,7 +32,6 @@ import java.util.concurrent.TimeoutException;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replaces each value with the result of an asynchronous call, and holds the record until the result arrives.
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the task's thread.
  */
 public final class AsyncOperator implements DeferringOperator {
-    private static final Logger log = LoggerFactory.getLogger(AsyncOperator.class);
+    private static final Logger log = EscapingLogger.of(AsyncOperator.class);
     private static final long OVERDUE_MS = 20_000;
 
     private final String name;

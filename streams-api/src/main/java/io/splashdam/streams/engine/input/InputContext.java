@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.input;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Holds what the {@linkplain RecordQueue queues} of a thread share. Without a source, as in a test driver, only the
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the stream thread.
  */
 public final class InputContext implements PartitionClock.WallClock {
-    private static final Logger log = LoggerFactory.getLogger(InputContext.class);
+    private static final Logger log = EscapingLogger.of(InputContext.class);
     private static final int MAX_SPARE_BATCHES = 8;
     private static final long REPORT_INTERVAL_MS = 10_000;
 

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.metrics;
 
 import io.splashdam.broker.console.InstanceReport.Waiting;
 import io.splashdam.broker.console.WaitingResults;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.state.store.RawStore;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,7 +12,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Shows other threads which operator of a task runs at the moment. They take samples, so that the task needs no clock
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>Written by the thread that runs the task, without synchronization; see {@link OperatorMeter}.
  */
 public final class TaskMeter {
-    private static final Logger log = LoggerFactory.getLogger(TaskMeter.class);
+    private static final Logger log = EscapingLogger.of(TaskMeter.class);
     private static final int IDLE = -1;
 
     private final String id;

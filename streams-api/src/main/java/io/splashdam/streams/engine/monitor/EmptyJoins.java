@@ -1,16 +1,16 @@
 package io.splashdam.streams.engine.monitor;
 
 import io.splashdam.broker.console.StepReport;
+import io.splashdam.broker.failure.EscapingLogger;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs one warning for each join that has matched nothing. Owned by the thread of the {@link AppMonitor}. */
 final class EmptyJoins {
-    private static final Logger log = LoggerFactory.getLogger(EmptyJoins.class);
+    private static final Logger log = EscapingLogger.of(EmptyJoins.class);
 
     /** A join gets one whole interval for its first match, because one side usually begins before the other. */
     private static final long CHECK_INTERVAL_NS = 10_000_000_000L;

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.monitor;
 
 import io.splashdam.broker.console.StepReport;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.StepNodes;
@@ -12,11 +13,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs one warning for each field of a class that an input does not have. Owned by the thread of the {@link AppMonitor}. */
 public final class FieldWarnings {
-    private static final Logger log = LoggerFactory.getLogger(FieldWarnings.class);
+    private static final Logger log = EscapingLogger.of(FieldWarnings.class);
 
     /** A field gets one whole interval to occur. */
     private static final long CHECK_INTERVAL_NS = 10_000_000_000L;

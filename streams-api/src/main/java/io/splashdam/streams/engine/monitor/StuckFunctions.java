@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.monitor;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.streams.engine.metrics.AppMeter;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.metrics.TaskMeter.Call;
@@ -12,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports the calls of operators that do not return: after ten seconds, whenever their duration has doubled, and when
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. The lock orders the checks; {@link #current} does not need it.
  */
 public final class StuckFunctions {
-    private static final Logger log = LoggerFactory.getLogger(StuckFunctions.class);
+    private static final Logger log = EscapingLogger.of(StuckFunctions.class);
     private static final long SUSPECTED_AFTER_S = 3;
     private static final long STUCK_AFTER_S = 10;
     private static final long MAX_PAUSE_S = 3600;

@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import java.time.InstantSource;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs the records that the application has dropped. Owned by the stream thread. */
 final class DropLog {
-    private static final Logger log = LoggerFactory.getLogger(StreamThread.class);
+    private static final Logger log = EscapingLogger.of(StreamThread.class);
 
     private final String threadName;
     private final DropCounts drops;

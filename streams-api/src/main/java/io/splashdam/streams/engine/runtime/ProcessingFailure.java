@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.broker.failure.Printable;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.operator.FailedRecord;
@@ -27,7 +28,7 @@ public final class ProcessingFailure extends StreamsException {
     private transient @Nullable FailedRecord skippable;
 
     private ProcessingFailure(String operator, String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(Printable.line(message), cause);
         this.operator = operator;
     }
 

@@ -1,14 +1,14 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.state.DamagedStateException;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Decides whether a stream thread continues from its last commit after a failure. Owned by this thread. */
 final class RestartPolicy {
-    private static final Logger log = LoggerFactory.getLogger(StreamThread.class);
+    private static final Logger log = EscapingLogger.of(StreamThread.class);
 
     /** The maximum number of consecutive failures before the application stops. */
     private static final int MAX_FAILURES_IN_A_ROW = 5;

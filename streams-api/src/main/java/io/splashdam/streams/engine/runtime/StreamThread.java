@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.commit.CommitCycle;
 import io.splashdam.streams.engine.commit.CommitSchedule;
@@ -27,7 +28,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the thread that runs an engine. It polls the source, processes records and commits.
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * <p>All state belongs to this thread, except the volatile fields. The thread is never interrupted.
  */
 public final class StreamThread {
-    private static final Logger log = LoggerFactory.getLogger(StreamThread.class);
+    private static final Logger log = EscapingLogger.of(StreamThread.class);
 
     /** The changes that caches may hold until the first commit has shown how long their functions take. */
     private static final int FIRST_CACHED_CHANGES = 32;

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.file.data;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.connect.internal.file.data.DataFileReader.Result;
 import io.splashdam.connect.internal.file.data.FilePosition.State;
@@ -20,7 +21,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads data files with events. Owned by the thread of the connector's task.
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * A bounded run reads the files of one listing. It then compares them again, to notice an edit during the run.
  */
 public final class EventFileSource implements Source {
-    private static final Logger log = LoggerFactory.getLogger(EventFileSource.class);
+    private static final Logger log = EscapingLogger.of(EventFileSource.class);
 
     /** If a file has grown by this much since it was last read, its new lines are a snapshot. */
     private static final long MIN_SNAPSHOT_BYTES = 64 << 10;

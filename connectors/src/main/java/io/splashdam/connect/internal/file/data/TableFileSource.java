@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.file.data;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.internal.file.data.TableReading.Kind;
@@ -14,14 +15,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes on the changes of the rows of data files. Decides when a {@link TableReading} begins: a service reads appended rows
  * at once, and other changes when all files have settled. Owned by the thread of the connector's task.
  */
 public final class TableFileSource implements Source {
-    private static final Logger log = LoggerFactory.getLogger(TableFileSource.class);
+    private static final Logger log = EscapingLogger.of(TableFileSource.class);
 
     /** Parsing the rows twice takes about this many times as long as a checksum of the files. */
     private static final int READING_COST = 10;

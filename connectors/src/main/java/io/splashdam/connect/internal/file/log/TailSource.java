@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.file.log;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.file.log.LogScan.PendingFile;
 import io.splashdam.connect.internal.file.log.TailPosition.State;
 import io.splashdam.connect.internal.file.log.TailPosition.Version;
@@ -26,14 +27,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Follows a log across its rotations. Reads the files that a {@link LogScan} has selected to their ends, keeps the last
  * one open, and scans again when the log may have been rotated.
  */
 public final class TailSource implements Source {
-    private static final Logger log = LoggerFactory.getLogger(TailSource.class);
+    private static final Logger log = EscapingLogger.of(TailSource.class);
 
     /** How often the source looks for late writes to rotated files while it reads the active file. */
     private static final long SCAN_INTERVAL_MS = 1000;

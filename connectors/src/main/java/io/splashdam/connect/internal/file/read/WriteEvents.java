@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.file.read;
 
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.Path;
@@ -15,14 +16,13 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Wakes a source up when the operating system has reported writes to its files, and these writes have paused (ADR 195). The source
  * still polls, because many file systems report nothing. Owned by the thread of the source; another thread waits for the events.
  */
 public final class WriteEvents implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(WriteEvents.class);
+    private static final Logger log = EscapingLogger.of(WriteEvents.class);
 
     /** Writes with shorter pauses belong together, as those of a program that appends a whole file. */
     private static final long QUIET_MS = 5;

@@ -3,6 +3,7 @@ package io.splashdam.connect.internal.file.sink;
 import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.file.sink.FileSinkOptions.Format;
@@ -34,11 +35,10 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes files that are complete as soon as they have their final names. Its {@link FileSinkLock} keeps the open files. */
 public final class FileSinkWriter implements RewindableSink, BufferingSink {
-    private static final Logger log = LoggerFactory.getLogger(FileSinkWriter.class);
+    private static final Logger log = EscapingLogger.of(FileSinkWriter.class);
     private static final Pattern FILE_NAME = Pattern.compile("(.+?)-\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
 
     private final FileSinkOptions sink;

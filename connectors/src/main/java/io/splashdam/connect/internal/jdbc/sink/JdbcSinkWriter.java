@@ -1,6 +1,7 @@
 package io.splashdam.connect.internal.jdbc.sink;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
 import io.splashdam.pipeline.connector.RejectedRecords;
@@ -16,11 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes rows and offsets in one transaction of the database. Owned by the thread of the connector's task. */
 public final class JdbcSinkWriter implements RowSink {
-    private static final Logger log = LoggerFactory.getLogger(JdbcSinkWriter.class);
+    private static final Logger log = EscapingLogger.of(JdbcSinkWriter.class);
 
     private final JdbcSinkOptions sink;
     private final String id;

@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.jdbc.sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
 import java.io.ByteArrayInputStream;
@@ -15,14 +16,13 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Inserts many new rows with PostgreSQL's {@code COPY}, if that has the result of their single statements (ADR 196). An attempt that
  * fails changes nothing, so the single statements handle existing keys and bad rows. Owned by the thread of the connector's task.
  */
 final class PostgresCopy {
-    private static final Logger log = LoggerFactory.getLogger(PostgresCopy.class);
+    private static final Logger log = EscapingLogger.of(PostgresCopy.class);
 
     /** Fewer rows do not make up for the additional round trips. */
     static final int MIN_ROWS = 500;

@@ -1,20 +1,20 @@
 package io.splashdam.connect.internal.jdbc.sink;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Collection;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Ends the transaction of an earlier instance of a sink whose machine is lost (ADR 234). Each transaction of a sink locks its offsets
  * before any row, so the lock on an offset identifies that session. Owned by the thread of the connector's task.
  */
 final class Predecessors {
-    private static final Logger log = LoggerFactory.getLogger(Predecessors.class);
+    private static final Logger log = EscapingLogger.of(Predecessors.class);
     private static final int MAX_WAIT_SECONDS = 15;
 
     private final JdbcSinkOptions sink;

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.jdbc.sink;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.Dialect;
@@ -31,11 +32,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Converts records to changes of a sink's table, as it was when it was found. Owned by the thread of the connector's task. */
 public final class SinkTable {
-    private static final Logger log = LoggerFactory.getLogger(SinkTable.class);
+    private static final Logger log = EscapingLogger.of(SinkTable.class);
 
     private final JdbcSinkOptions sink;
     private final DatabaseTable found;

@@ -1,6 +1,7 @@
 package io.splashdam.connect.internal.jdbc.sink;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.Dialect;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replaces a table whose columns the records determine. The records first create and fill a staging table, exactly as in a fresh
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * If the user has added columns to a table with a key, the rows that remain are updated, so that they keep these values.
  */
 final class StagedReplacement implements ReplacingSink, RowSink {
-    private static final Logger log = LoggerFactory.getLogger(StagedReplacement.class);
+    private static final Logger log = EscapingLogger.of(StagedReplacement.class);
 
     private final TableReplacement replacement;
     private final JdbcSinkOptions sink;

@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.jdbc.sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.ColumnTypes;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
@@ -30,11 +31,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates the table of a sink, or the columns that it lacks, from the fields of records (ADR 157). Used once. */
 final class TableDefinition {
-    private static final Logger log = LoggerFactory.getLogger(TableDefinition.class);
+    private static final Logger log = EscapingLogger.of(TableDefinition.class);
 
     /** PostgreSQL truncates longer names, and allows 1,600 columns. */
     private static final int MAX_NAME_BYTES = 63;

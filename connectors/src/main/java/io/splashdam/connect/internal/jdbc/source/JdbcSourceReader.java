@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.jdbc.source;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
@@ -22,11 +23,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Queries the rows after the last position, in order. Owned by the thread of the connector's task. */
 public final class JdbcSourceReader implements Source {
-    private static final Logger log = LoggerFactory.getLogger(JdbcSourceReader.class);
+    private static final Logger log = EscapingLogger.of(JdbcSourceReader.class);
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,18}");
     private static final int MAX_COUNT_SECONDS = 10;
 

@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.jdbc.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.Dialect;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a whole table in one transaction, which stays open across polls. Owned by the thread of the connector's task.
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class JdbcTableReader implements Source {
-    private static final Logger log = LoggerFactory.getLogger(JdbcTableReader.class);
+    private static final Logger log = EscapingLogger.of(JdbcTableReader.class);
 
     private static final int FETCH_ROWS = 1000;
 

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.jdbc.source;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the open inserts of MySQL by reading uncommitted ids, which needs no lock and no privilege (ADR 233). An insert takes its id
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * the connector's task.
  */
 final class MysqlInserts implements OpenInserts {
-    private static final Logger log = LoggerFactory.getLogger(MysqlInserts.class);
+    private static final Logger log = EscapingLogger.of(MysqlInserts.class);
     private static final long GAP_MS = 2_000;
 
     private final String name;

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.jdbc.source;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
@@ -11,14 +12,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Watches a query of MySQL, and the table from which it takes its ids (ADR 233). The query alone does not show an open insert whose
  * row meets a join or a condition only later in its transaction. Owned by the thread of the connector's task.
  */
 record MysqlQueryInserts(MysqlInserts query, MysqlInserts table) implements OpenInserts {
-    private static final Logger log = LoggerFactory.getLogger(MysqlQueryInserts.class);
+    private static final Logger log = EscapingLogger.of(MysqlQueryInserts.class);
 
     /** Watches only the query if its ids are not a column of one table. */
     static OpenInserts of(Connection connection, DatabaseTable query, DatabaseColumn id, int maxRows)

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.jdbc.source;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -11,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the value of an incrementing column of PostgreSQL up to which no further row can be committed (ADR 163). An insert
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * ended. Owned by the thread of the connector's task.
  */
 final class PostgresInserts implements OpenInserts {
-    private static final Logger log = LoggerFactory.getLogger(PostgresInserts.class);
+    private static final Logger log = EscapingLogger.of(PostgresInserts.class);
 
     private static final String WRITERS =
             "SELECT virtualtransaction || ' of process ' || COALESCE(pid, 0) FROM pg_locks"

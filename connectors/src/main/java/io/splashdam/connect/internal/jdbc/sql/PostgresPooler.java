@@ -1,15 +1,15 @@
 package io.splashdam.connect.internal.jdbc.sql;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Adapts a connection to a pooler such as pgbouncer, which can run each transaction in another session of the server (ADR 234). */
 final class PostgresPooler {
-    private static final Logger log = LoggerFactory.getLogger(PostgresPooler.class);
+    private static final Logger log = EscapingLogger.of(PostgresPooler.class);
 
     private PostgresPooler() {}
 
