@@ -50,18 +50,25 @@ class ControlCharactersIT {
     void aSourceEscapesTheFileTheColumnAndTheValue() throws IOException {
         String quoted = '"' + TEXT + '"';
 
-        String message = failureOf(orders(quoted + "\n" + quoted + "\n", CsvLines.of(null).withLocale(Locale.GERMANY, TEXT)));
+        String message = failureOf(
+                orders(quoted + "\n" + quoted + "\n", CsvLines.of(null).withLocale(Locale.GERMANY, TEXT)));
 
-        assertThat(message).contains(ESCAPED + ".csv line 3", ESCAPED + " is \"" + ESCAPED + "\"").doesNotContain("\033", "\n");
+        assertThat(message)
+                .contains(ESCAPED + ".csv line 3", ESCAPED + " is \"" + ESCAPED + "\"")
+                .doesNotContain("\033", "\n");
     }
 
     @Test
     void anApplicationEscapesTheFileAndTheExceptionOfAFunction() throws IOException {
         PipelineBuilder builder = orders("cents\n\"" + TEXT + "\"\n", CsvLines.of(null))
-                .application("sum", topology -> topology.stream("orders", Consumed.of(Order.class))
-                        .mapValues(order -> Long.parseLong(order.cents()))
-                        .foreach((key, cents) -> {}));
+                .application(
+                        "sum",
+                        topology -> topology.stream("orders", Consumed.of(Order.class))
+                                .mapValues(order -> Long.parseLong(order.cents()))
+                                .foreach((key, cents) -> {}));
 
-        assertThat(failureOf(builder)).contains(ESCAPED + ".csv line 2", '"' + ESCAPED + '"').doesNotContain("\033", "\n");
+        assertThat(failureOf(builder))
+                .contains(ESCAPED + ".csv line 2", '"' + ESCAPED + '"')
+                .doesNotContain("\033", "\n");
     }
 }

@@ -3,8 +3,8 @@ package io.splashdam.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
-import io.splashdam.pipeline.Pipeline;
 import io.splashdam.connect.http.HttpSource;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
@@ -33,7 +33,9 @@ class PrivateDirectoriesIT {
                         .application(
                                 "all",
                                 builder -> builder.table(
-                                        "orders", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("latest")))
+                                        "orders",
+                                        Consumed.with(Serdes.String(), Serdes.String()),
+                                        Materialized.as("latest")))
                         .build(Embedded.on(log))) {
             var _ = pipeline.run();
         }
@@ -63,7 +65,9 @@ class PrivateDirectoriesIT {
         assertThat(mode(temp.resolve("data"))).isEqualTo("rwxr-x---");
         assertThat(mode(temp.resolve("state"))).isEqualTo("rwxr-x---");
         try (var applications = Files.list(temp.resolve("state"))) {
-            assertThat(applications).isNotEmpty().allSatisfy(each -> assertThat(mode(each)).isEqualTo("rwx------"));
+            assertThat(applications)
+                    .isNotEmpty()
+                    .allSatisfy(each -> assertThat(mode(each)).isEqualTo("rwx------"));
         }
     }
 }

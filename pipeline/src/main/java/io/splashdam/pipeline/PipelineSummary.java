@@ -108,7 +108,7 @@ public record PipelineSummary(
     @Override
     public String toString() {
         return Printable.lines(recalculated()
- + connectorLines(true, "source.", "read")
+                + connectorLines(true, "source.", "read")
                 + applications.stream().map(this::applicationLine).collect(Collectors.joining())
                 + connectorLines(false, "sink.", "written")
                 + unsent.stream().map(each -> each + "\n").collect(Collectors.joining())

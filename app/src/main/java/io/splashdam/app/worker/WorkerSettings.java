@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record WorkerSettings(Map<String, String> given) {
     public static final String DEFAULT_ADDRESS = "127.0.0.1:8083";
     public static final String DEFAULT_PLUGINS = "plugins";
-    
+
     private static final String GROUP = "group.id";
     private static final String LISTENERS = "listeners";
     private static final String PLUGIN_PATH = "plugin.path";

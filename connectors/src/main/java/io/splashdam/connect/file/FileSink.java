@@ -141,14 +141,16 @@ public record FileSink(
     /** Returns a copy with another format, and with its extension unless another one has been chosen. */
     public FileSink as(Format other) {
         String ending = extension.equals(format.extension) ? other.extension : extension;
-        return new FileSink(directory, ending, rollBytes, rollMs, other, types, folders, zone, skipsNullValues, escapesFormulas);
+        return new FileSink(
+                directory, ending, rollBytes, rollMs, other, types, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with a further declared column, such as {@code withType("price", "decimal(10,2)")}. */
     public FileSink withType(String field, String type) {
         Map<String, FieldType> more = new LinkedHashMap<>(types);
         more.put(field, FieldType.parse(type));
-        return new FileSink(directory, extension, rollBytes, rollMs, format, more, folders, zone, skipsNullValues, escapesFormulas);
+        return new FileSink(
+                directory, extension, rollBytes, rollMs, format, more, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with folders for the timestamps of the records in UTC. */
@@ -158,27 +160,32 @@ public record FileSink(
 
     /** Returns a copy with folders for the timestamps of the records in a time zone. */
     public FileSink withFolders(Folders by, ZoneId in) {
-        return new FileSink(directory, extension, rollBytes, rollMs, format, types, by, in, skipsNullValues, escapesFormulas);
+        return new FileSink(
+                directory, extension, rollBytes, rollMs, format, types, by, in, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with another {@link #extension}. */
     public FileSink withExtension(String ending) {
-        return new FileSink(directory, ending, rollBytes, rollMs, format, types, folders, zone, skipsNullValues, escapesFormulas);
+        return new FileSink(
+                directory, ending, rollBytes, rollMs, format, types, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with another {@link #rollBytes}. */
     public FileSink withRollBytes(long bytes) {
-        return new FileSink(directory, extension, bytes, rollMs, format, types, folders, zone, skipsNullValues, escapesFormulas);
+        return new FileSink(
+                directory, extension, bytes, rollMs, format, types, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy with another {@link #rollMs}. */
     public FileSink withRollMs(long ms) {
-        return new FileSink(directory, extension, rollBytes, ms, format, types, folders, zone, skipsNullValues, escapesFormulas);
+        return new FileSink(
+                directory, extension, rollBytes, ms, format, types, folders, zone, skipsNullValues, escapesFormulas);
     }
 
     /** Returns a copy that skips records without a value, such as the deletions of a table. */
     public FileSink skippingNullValues() {
-        return new FileSink(directory, extension, rollBytes, rollMs, format, types, folders, zone, true, escapesFormulas);
+        return new FileSink(
+                directory, extension, rollBytes, rollMs, format, types, folders, zone, true, escapesFormulas);
     }
 
     /**
@@ -186,7 +193,8 @@ public record FileSink(
      * {@code =1+1} is written as {@code '=1+1}, so that a spreadsheet does not run it.
      */
     public FileSink withoutFormulaEscapes() {
-        return new FileSink(directory, extension, rollBytes, rollMs, format, types, folders, zone, skipsNullValues, false);
+        return new FileSink(
+                directory, extension, rollBytes, rollMs, format, types, folders, zone, skipsNullValues, false);
     }
 
     @Override
@@ -225,7 +233,16 @@ public record FileSink(
     @Override
     public ScratchTarget scratchTarget(String id, Path temporary) {
         var copy = new FileSink(
-                temporary.resolve(id), extension, rollBytes, rollMs, format, types, folders, zone, skipsNullValues, escapesFormulas);
+                temporary.resolve(id),
+                extension,
+                rollBytes,
+                rollMs,
+                format,
+                types,
+                folders,
+                zone,
+                skipsNullValues,
+                escapesFormulas);
         return () -> copy;
     }
 
@@ -262,6 +279,15 @@ public record FileSink(
     private FileSinkOptions options() {
         DateTimeFormatter folderPath = folders == Folders.NONE ? null : folders.path;
         return new FileSinkOptions(
-                directory, extension, rollBytes, rollMs, format.option(), types, folderPath, zone, skipsNullValues, escapesFormulas);
+                directory,
+                extension,
+                rollBytes,
+                rollMs,
+                format.option(),
+                types,
+                folderPath,
+                zone,
+                skipsNullValues,
+                escapesFormulas);
     }
 }

@@ -88,28 +88,56 @@ public record CsvLines(
     /** Returns a copy with another key column, or without keys if {@code column} is null. */
     @Override
     public CsvLines withKey(@Nullable String column) {
-        return new CsvLines(separator, column, skippedLines, names, nullTexts, hasNullPadding, locale, localeColumns, escapesFormulas);
+        return new CsvLines(
+                separator,
+                column,
+                skippedLines,
+                names,
+                nullTexts,
+                hasNullPadding,
+                locale,
+                localeColumns,
+                escapesFormulas);
     }
 
     /** Returns a copy that ignores the first lines of each file, such as a title. Blank lines count, and quotes have no meaning. */
     public CsvLines withSkippedLines(int count) {
-        return new CsvLines(separator, key, count, names, nullTexts, hasNullPadding, locale, localeColumns, escapesFormulas);
+        return new CsvLines(
+                separator, key, count, names, nullTexts, hasNullPadding, locale, localeColumns, escapesFormulas);
     }
 
     /** Returns a copy for files without a header, whose columns have these names. */
     public CsvLines withNames(String... columns) {
         return new CsvLines(
-                separator, key, skippedLines, List.of(columns), nullTexts, hasNullPadding, locale, localeColumns, escapesFormulas);
+                separator,
+                key,
+                skippedLines,
+                List.of(columns),
+                nullTexts,
+                hasNullPadding,
+                locale,
+                localeColumns,
+                escapesFormulas);
     }
 
     /** Returns a copy that reads these texts as null in all columns, with or without quotes. */
     public CsvLines withNullTexts(String... texts) {
-        return new CsvLines(separator, key, skippedLines, names, List.of(texts), hasNullPadding, locale, localeColumns, escapesFormulas);
+        return new CsvLines(
+                separator,
+                key,
+                skippedLines,
+                names,
+                List.of(texts),
+                hasNullPadding,
+                locale,
+                localeColumns,
+                escapesFormulas);
     }
 
     /** Returns a copy that fills a row with nulls if it has too few fields. */
     public CsvLines withNullPadding() {
-        return new CsvLines(separator, key, skippedLines, names, nullTexts, true, locale, localeColumns, escapesFormulas);
+        return new CsvLines(
+                separator, key, skippedLines, names, nullTexts, true, locale, localeColumns, escapesFormulas);
     }
 
     /**
@@ -120,7 +148,15 @@ public record CsvLines(
      */
     public CsvLines withLocale(Locale ofNumbers, String... columns) {
         return new CsvLines(
-                separator, key, skippedLines, names, nullTexts, hasNullPadding, ofNumbers, List.of(columns), escapesFormulas);
+                separator,
+                key,
+                skippedLines,
+                names,
+                nullTexts,
+                hasNullPadding,
+                ofNumbers,
+                List.of(columns),
+                escapesFormulas);
     }
 
     /**
@@ -128,7 +164,8 @@ public record CsvLines(
      * programs put an apostrophe before a formula. Other apostrophes are always kept.
      */
     public CsvLines withoutFormulaEscapes() {
-        return new CsvLines(separator, key, skippedLines, names, nullTexts, hasNullPadding, locale, localeColumns, false);
+        return new CsvLines(
+                separator, key, skippedLines, names, nullTexts, hasNullPadding, locale, localeColumns, false);
     }
 
     @Override

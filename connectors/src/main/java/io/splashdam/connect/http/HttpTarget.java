@@ -35,10 +35,11 @@ public record HttpTarget(URI url, Map<String, String> headers, boolean isCompres
             throw new IllegalArgumentException("timeout.ms=" + timeoutMs + ": expected at least 1");
         }
         if (url.getScheme() == null || !url.getScheme().startsWith("http") || url.getHost() == null) {
-            throw new IllegalArgumentException("url=" + ShownAddress.origin(url.toString()) + ": expected http://host/… or https://host/…"
-                    + (String.valueOf(url.getAuthority()).contains("_")
-                            ? "; Java does not accept an underscore in a host, so use another name or its IP address"
-                            : ""));
+            throw new IllegalArgumentException(
+                    "url=" + ShownAddress.origin(url.toString()) + ": expected http://host/… or https://host/…"
+                            + (String.valueOf(url.getAuthority()).contains("_")
+                                    ? "; Java does not accept an underscore in a host, so use another name or its IP address"
+                                    : ""));
         }
     }
 

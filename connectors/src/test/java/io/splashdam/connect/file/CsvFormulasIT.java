@@ -26,8 +26,18 @@ class CsvFormulasIT {
     private static final List<String> FORMULAS = List.of(
             "=1+1", "+1+1", "-2+3", "@SUM(A1)", "-A1", "+cmd|' /C calc'!A0", " =1", "'=1+1", "''=1+1", "- a note");
     private static final List<String> OTHERS = List.of(
-            "-5", "+1.5e-3", "-12%", "-Infinity", "-", "+49 30 1234567", "+1 (555) 123-4567 ext. 12", "@ann_b",
-            "@ann@social.example", "'tis", "'-5", "a=b");
+            "-5",
+            "+1.5e-3",
+            "-12%",
+            "-Infinity",
+            "-",
+            "+49 30 1234567",
+            "+1 (555) 123-4567 ext. 12",
+            "@ann_b",
+            "@ann@social.example",
+            "'tis",
+            "'-5",
+            "a=b");
 
     @TempDir
     Path temp;
@@ -42,7 +52,9 @@ class CsvFormulasIT {
             var _ = pipeline.run();
         }
         try (var files = Files.list(to.directory())) {
-            return files.filter(file -> file.toString().endsWith("." + to.extension())).findAny().orElseThrow();
+            return files.filter(file -> file.toString().endsWith("." + to.extension()))
+                    .findAny()
+                    .orElseThrow();
         }
     }
 
@@ -52,12 +64,15 @@ class CsvFormulasIT {
     }
 
     private List<String> readBack(Path csv, CsvLines format) throws Exception {
-        return Files.readAllLines(
-                copy(DataFiles.feed(csv).as(format), FileSink.into(temp.resolve("back")).as(FileSink.Format.JSON)));
+        return Files.readAllLines(copy(
+                DataFiles.feed(csv).as(format),
+                FileSink.into(temp.resolve("back")).as(FileSink.Format.JSON)));
     }
 
     private static List<String> rows(List<String> texts) {
-        return texts.stream().map(text -> JSON.valueToTree(Map.of("=name", text)).toString()).toList();
+        return texts.stream()
+                .map(text -> JSON.valueToTree(Map.of("=name", text)).toString())
+                .toList();
     }
 
     private static List<String> all() {
@@ -70,7 +85,8 @@ class CsvFormulasIT {
         FORMULAS.forEach(formula -> expected.add("'" + formula));
         expected.addAll(OTHERS);
 
-        assertThat(Files.readAllLines(toCsv(all(), FileSink.into(temp.resolve("csv"))))).isEqualTo(expected);
+        assertThat(Files.readAllLines(toCsv(all(), FileSink.into(temp.resolve("csv")))))
+                .isEqualTo(expected);
     }
 
     @Test

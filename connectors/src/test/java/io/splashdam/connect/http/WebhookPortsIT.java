@@ -6,14 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
-import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.nio.file.Path;
 
 /** Checks what else the ports of a webhook serve. All requests are local, as those of a proxy are. */
 @Timeout(120)
@@ -42,7 +42,6 @@ class WebhookPortsIT {
     private PipelineBuilder shop(HttpSource source) {
         return Pipeline.builder("shop")
                 .set("http", http.port())
-                
                 .set("state.dir", state.toString())
                 .source("orders", source)
                 .application(
@@ -58,20 +57,29 @@ class WebhookPortsIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void bothPortsServeOnlySourcesAndProbesWithoutTheToken(boolean isOverTcp) {
-        try (var log = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0", "console.listener", isOverTcp ? "off" : console.address()));
-                var pipeline = shop(WITH_TOKEN).set("console", console.address()).build(isOverTcp ? LogConnection.to(log.listen(0), Map.of()) : Embedded.on(log))) {
+        try (var log = Splashdam.inMemory(Map.of(
+                        "group.initial.rebalance.delay.ms",
+                        "0",
+                        "console.listener",
+                        isOverTcp ? "off" : console.address()));
+                var pipeline = shop(WITH_TOKEN)
+                        .set("console", console.address())
+                        .build(isOverTcp ? LogConnection.to(log.listen(0), Map.of()) : Embedded.on(log))) {
             pipeline.serve();
-            assertThat(http.post("{\"id\":1,\"card\":4711}", AUTHORIZATION, TOKEN)).startsWith("200 ");
+            assertThat(http.post("{\"id\":1,\"card\":4711}", AUTHORIZATION, TOKEN))
+                    .startsWith("200 ");
             await().until(() -> http.get(ROW, AUTHORIZATION, TOKEN).contains("4711"));
 
             for (Hook port : List.of(http, console)) {
-                for (String page : List.of(ROW, "/", "/api/topics", "/web/app.js", "/metrics", "/topology", "/applications")) {
+                for (String page :
+                        List.of(ROW, "/", "/api/topics", "/web/app.js", "/metrics", "/topology", "/applications")) {
                     assertThat(port.get(page)).startsWith("401 ").contains("Authorization: Bearer TOKEN");
                     assertThat(port.get(page, AUTHORIZATION, "Bearer hunter")).startsWith("401 ");
                 }
                 assertThat(port.get("/health")).startsWith("200 ").doesNotContain("orders");
                 assertThat(port.get("/health", AUTHORIZATION, TOKEN)).contains("orders");
-                assertThat(port.get(ROW, AUTHORIZATION, basic("any", "hunter2"))).contains("4711");
+                assertThat(port.get(ROW, AUTHORIZATION, basic("any", "hunter2")))
+                        .contains("4711");
                 assertThat(port.get("/metrics", AUTHORIZATION, TOKEN)).startsWith("200 ");
             }
         }
@@ -107,7 +115,8 @@ class WebhookPortsIT {
             pipeline.serve();
 
             assertThat(http.get("/topology")).startsWith("401 ");
-            assertThat(http.get("/topology", AUTHORIZATION, basic("any", "hunter2"))).startsWith("200 ");
+            assertThat(http.get("/topology", AUTHORIZATION, basic("any", "hunter2")))
+                    .startsWith("200 ");
         }
     }
 
@@ -119,7 +128,8 @@ class WebhookPortsIT {
             pipeline.serve();
 
             assertThat(http.get("/topology", AUTHORIZATION, TOKEN)).startsWith("401 ");
-            assertThat(http.get("/topology", AUTHORIZATION, basic("root", PASSWORD))).startsWith("200 ");
+            assertThat(http.get("/topology", AUTHORIZATION, basic("root", PASSWORD)))
+                    .startsWith("200 ");
         }
     }
 }

@@ -45,9 +45,8 @@ final class GuardedServer extends ConnectRestServer {
 
     GuardedServer(DistributedConfig worker, HttpUsers administrators) {
         super(worker.rebalanceTimeout(), new RestClient(worker), worker.originals());
-        List<String> exposed = listeners()
-.filter(listener -> !isLoopback(listener))
-                .toList();
+        List<String> exposed =
+                listeners().filter(listener -> !isLoopback(listener)).toList();
         for (String listener : exposed) {
             String key = config.listeners().contains(listener) ? "listeners" : "admin.listeners";
             if ("false".equals(worker.originals().get(PluginWorker.LOGIN_REQUIRED))) {
@@ -90,7 +89,8 @@ final class GuardedServer extends ConnectRestServer {
 
     private Stream<String> listeners() {
         return Stream.concat(
-                config.listeners().stream(), Stream.ofNullable(config.adminListeners()).flatMap(List::stream));
+                config.listeners().stream(),
+                Stream.ofNullable(config.adminListeners()).flatMap(List::stream));
     }
 
     /** Other workers forward requests to the advertised host. */

@@ -149,7 +149,7 @@ public final class GroupsApi {
                 .map(each -> partitionRow(each, owners.getOrDefault(each.topic() + "-" + each.partition(), List.of())));
         return new Details(
                 row(call, snapshot, group),
- partitions,
+                partitions,
                 group.hasMembers() && all.isEmpty() ? -1 : all.size(),
                 all.stream()
                         .limit(MAX_MEMBERS)
@@ -188,7 +188,8 @@ public final class GroupsApi {
                 group.isBlocked(),
                 group.partitions().filter(each -> each.highWatermark() < 0).count(),
                 monitor.findings().stream()
-                        .anyMatch(finding -> finding.subject().equals(subject) && finding.isVisible(call.user()::allows)));
+                        .anyMatch(finding ->
+                                finding.subject().equals(subject) && finding.isVisible(call.user()::allows)));
     }
 
     private GroupState currentGroup(Call call) {

@@ -120,8 +120,9 @@ public final class LagCheck implements Check {
                         ? "The application or sink has stopped or failed; see its log. "
                         : "The group has no members. ")
                 + Words.lag(group.lag(), group.lagMs(), group.growth());
-        return Optional.of(
-                Finding.slow(Subject.ofGroup(group.id()), "group.stopped", text).since(last.lastMs()).withTopics(laggingTopics(group)));
+        return Optional.of(Finding.slow(Subject.ofGroup(group.id()), "group.stopped", text)
+                .since(last.lastMs())
+                .withTopics(laggingTopics(group)));
     }
 
     private static Optional<Finding> behind(GroupState group) {
@@ -134,8 +135,9 @@ public final class LagCheck implements Check {
         }
         String text = Words.count(group.deleted(), "offset")
                 + " were deleted before the group had committed them, so it has probably missed their records. Raise the retention, or consume faster.";
-        return Optional.of(
-                Finding.bad(Subject.ofGroup(group.id()), "group.missed", text).withPatience(PATIENCE_MS).withTopics(group.topicsWith(each -> each.deleted() > 0)));
+        return Optional.of(Finding.bad(Subject.ofGroup(group.id()), "group.missed", text)
+                .withPatience(PATIENCE_MS)
+                .withTopics(group.topicsWith(each -> each.deleted() > 0)));
     }
 
     private static Optional<Finding> lagging(GroupState group) {

@@ -122,7 +122,8 @@ record Flow(int height, List<Box> boxes, List<Link> links, int omittedLinks) {
         }
         for (GroupState group : snapshot.groups().values()) {
             if ((group.hasMembers() || group.rate() > 0) && !snapshot.isOfPipeline(group.id())) {
-                long lagMs = group.withTopics(topic -> isAllowed.test(Permission.ofTopic(topic))).lagMs();
+                long lagMs = group.withTopics(topic -> isAllowed.test(Permission.ofTopic(topic)))
+                        .lagMs();
                 Party party = new Party("consumer", Subject.ofGroup(group.id()), lagMs);
                 group.readings().stream()
                         .filter(each -> isShown(snapshot, each.topic()))

@@ -13,7 +13,6 @@ import io.splashdam.console.watch.Change;
 import io.splashdam.console.watch.Finding;
 import io.splashdam.console.watch.History;
 import io.splashdam.console.watch.Monitor;
-import io.splashdam.console.watch.Series;
 import io.splashdam.console.watch.Series.Metric;
 import io.splashdam.console.watch.Subject;
 import java.util.Comparator;
@@ -128,7 +127,7 @@ public final class OverviewApi {
             history.put("diskUsage", monitor.history().of(Metric.DISK_USAGE.ofCluster()));
         }
         Optional<Lag> highest = lags(snapshot, user)
-.filter(lag -> user.allows(lag.subject().permission()))
+                .filter(lag -> user.allows(lag.subject().permission()))
                 .max(Comparator.comparingLong(Lag::lagMs));
         highest.ifPresent(lag -> history.put("lagMs", lag.points().apply(monitor.history())));
         return new Overview(
@@ -153,7 +152,8 @@ public final class OverviewApi {
                         .filter(each ->
                                 each.hasMembers() && !snapshot.applications().containsKey(each.id()))
                         .map(each -> each.withTopics(topic -> user.allows(Permission.ofTopic(topic))))
-.map(each -> new Lag(Subject.ofGroup(each.id()), history -> history.lagMsOf(each), each.lagMs())));
+                        .map(each ->
+                                new Lag(Subject.ofGroup(each.id()), history -> history.lagMsOf(each), each.lagMs())));
     }
 
     private List<Finding> findings(User user) {

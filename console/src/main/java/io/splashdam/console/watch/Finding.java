@@ -54,7 +54,8 @@ public record Finding(
 
     /** Returns true if a user with these permissions may see the finding. */
     public boolean isVisible(Predicate<Permission> isAllowed) {
-        return isAllowed.test(subject.permission()) && topics.stream().map(Permission::ofTopic).allMatch(isAllowed);
+        return isAllowed.test(subject.permission())
+                && topics.stream().map(Permission::ofTopic).allMatch(isAllowed);
     }
 
     public Finding withCount(long number) {

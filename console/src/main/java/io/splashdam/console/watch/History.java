@@ -111,7 +111,8 @@ public final class History {
             Arrays.setAll(values, i -> operator.applyAsDouble(values[i], value(column, frames.get(i))));
         }
         return new Points(
-                frames.stream().map(Frame::timeMs).toList(), Arrays.stream(values).boxed().toList());
+                frames.stream().map(Frame::timeMs).toList(),
+                Arrays.stream(values).boxed().toList());
     }
 
     /** Returns the last value up to a time, or NaN. */

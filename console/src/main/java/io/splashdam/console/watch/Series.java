@@ -71,7 +71,8 @@ public record Series(Metric metric, String name, String part) {
         });
         snapshot.connectors().forEach((id, connector) -> out.accept(Metric.CONNECTOR_RATE.of(id), connector.rate()));
         snapshot.topics().forEach((name, topic) -> out.accept(Metric.TOPIC_RATE.of(name), topic.rate()));
-        // Each topic of a group has its own series, because users see different topics. Groups with many topics come last.
+        // Each topic of a group has its own series, because users see different topics. Groups with many topics come
+        // last.
         List<GroupState> groups = snapshot.groups().values().stream()
                 .sorted(Comparator.comparingInt(group -> group.readings().size()))
                 .toList();

@@ -19,7 +19,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class HiddenTopicsIT {
     private static List<Double> lags(Api user) {
-        return user.get("groups/billing").json().at("/lagHistory/values").valueStream().map(JsonNode::asDouble).toList();
+        return user.get("groups/billing")
+                .json()
+                .at("/lagHistory/values")
+                .valueStream()
+                .map(JsonNode::asDouble)
+                .toList();
     }
 
     @Test
@@ -31,7 +36,10 @@ class HiddenTopicsIT {
                 for (int i = 0; i < records; i++) {
                     Records.append(splashdam, topic, 0, "key", "value");
                 }
-                broker.client().groupOffsets().commit("billing", Map.of(new TopicPartition(topic, 0), 0L)).join();
+                broker.client()
+                        .groupOffsets()
+                        .commit("billing", Map.of(new TopicPartition(topic, 0), 0L))
+                        .join();
             });
             List.of("root", "ann").forEach(user -> SecurityFixtures.addUser(broker, user));
             SecurityFixtures.addAcls(broker, "ALLOW ann READ TOPIC orders", "ALLOW ann READ GROUP billing");

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * topic if there is one. Thread-safe.
  */
 public class LogAndContinueProcessingExceptionHandler implements ProcessingExceptionHandler {
-    private final FailureLog log =
-            new FailureLog(EscapingLogger.of(LogAndContinueProcessingExceptionHandler.class));
+    private final FailureLog log = new FailureLog(EscapingLogger.of(LogAndContinueProcessingExceptionHandler.class));
     private volatile @Nullable String deadLetterTopic;
 
     @Override

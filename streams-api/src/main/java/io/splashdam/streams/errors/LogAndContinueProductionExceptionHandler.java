@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * the dead letter topic if there is one. Thread-safe.
  */
 public class LogAndContinueProductionExceptionHandler implements ProductionExceptionHandler {
-    private final FailureLog log =
-            new FailureLog(EscapingLogger.of(LogAndContinueProductionExceptionHandler.class));
+    private final FailureLog log = new FailureLog(EscapingLogger.of(LogAndContinueProductionExceptionHandler.class));
     private volatile @Nullable String deadLetterTopic;
 
     @Override

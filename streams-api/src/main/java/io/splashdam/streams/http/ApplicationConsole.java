@@ -37,7 +37,11 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
      * @throws UncheckedIOException if the address cannot be bound
      */
     public static ApplicationConsole start(
-            StreamsConfig config, LogClient log, ConsoleConfig console, List<KafkaStreams> apps, Map<String, String> tokens) {
+            StreamsConfig config,
+            LogClient log,
+            ConsoleConfig console,
+            List<KafkaStreams> apps,
+            Map<String, String> tokens) {
         var settings = new AppSettings(config);
         HttpUsers users = AppQueries.readers(settings, log);
         Site site = Site.withoutBroker(

@@ -51,7 +51,11 @@ public final class CommandFailure extends RuntimeException {
 
     /** Returns a copy whose text continues with indented lines. */
     public CommandFailure withDetails(List<String> lines) {
-        return new CommandFailure(exitCode, line() + "\n    " + String.join("\n    ", lines.stream().map(Printable::line).toList()));
+        return new CommandFailure(
+                exitCode,
+                line() + "\n    "
+                        + String.join(
+                                "\n    ", lines.stream().map(Printable::line).toList()));
     }
 
     /** Returns the exit code of the process. */

@@ -52,7 +52,10 @@ public final class ConsoleOptions {
                 response -> response.statusCode() == UNAVAILABLE,
                 body -> body.path("error").asText());
         return new RestApi(
-                console, address, new ConnectOptions().withFile(clientFile).clientConfig(Map.of()), timeoutMs)
-.withToken(token == null ? System.getenv("SPLASHDAM_TOKEN") : token);
+                        console,
+                        address,
+                        new ConnectOptions().withFile(clientFile).clientConfig(Map.of()),
+                        timeoutMs)
+                .withToken(token == null ? System.getenv("SPLASHDAM_TOKEN") : token);
     }
 }

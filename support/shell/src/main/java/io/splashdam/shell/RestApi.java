@@ -135,7 +135,9 @@ public final class RestApi {
             HttpResponse<String> response = http.send(request, timeout, HttpResponse.BodyHandlers.ofString());
             if (response.statusCode() == UNAUTHORIZED
                     && authorization == null
-                    && (token != null || isTls() || InetAddress.getByName(base.getHost()).isLoopbackAddress())) {
+                    && (token != null
+                            || isTls()
+                            || InetAddress.getByName(base.getHost()).isLoopbackAddress())) {
                 authorization = token == null ? login() : "Bearer " + token;
                 return once(method, path, body);
             }

@@ -35,7 +35,8 @@ public final class Formulas {
         for (int at = 0; at < text.length(); at++) {
             char first = text.charAt(at);
             if (first == '+' || first == '-' || first == '@') {
-                return !hasOnlyDigits(text, at + 1) && !HARMLESS.matcher(text).region(at, text.length()).matches();
+                return !hasOnlyDigits(text, at + 1)
+                        && !HARMLESS.matcher(text).region(at, text.length()).matches();
             }
             if (first > ' ' && first != ESCAPE) {
                 return first == '=';

@@ -117,7 +117,8 @@ final class SourceTypes {
         String key = connectorProperties.optional("key");
         CsvLines csv = csv(connectorProperties, key);
         connectorProperties.warnUnless(format.matches("json|csv|parquet"), "key", "format=json, csv or parquet");
-        for (String setting : List.of("separator", "skip", "names", "nullstr", "null.padding", "locale", "escape.formulas")) {
+        for (String setting :
+                List.of("separator", "skip", "names", "nullstr", "null.padding", "locale", "escape.formulas")) {
             connectorProperties.warnUnless(format.equals("csv"), "csv." + setting, "format=csv");
         }
         return switch (format) {

@@ -25,7 +25,8 @@ class FileSinkSettingsTest {
     void exactTextsInCsvDoNotChangeTheFingerprint() {
         FileSink csv = FileSink.into("out").as(FileSink.Format.CSV);
 
-        assertThat(fileSink(Map.of("format", "csv", "csv.escape.formulas", "false"))).hasFieldOrPropertyWithValue("escapesFormulas", false);
+        assertThat(fileSink(Map.of("format", "csv", "csv.escape.formulas", "false")))
+                .hasFieldOrPropertyWithValue("escapesFormulas", false);
         assertThat(csv.withoutFormulaEscapes().fingerprint()).isEqualTo(csv.fingerprint());
     }
 

@@ -178,8 +178,16 @@ final class BrokerSettings {
                     List.of(),
                     "Further host names under which clients may reach the HTTP ports of this process, such as that of a proxy or container."
                             + " IP addresses, localhost, the name of this machine and the hosts of this broker's listeners are always accepted."));
-    static final Setting CONSOLE_TOKEN = add(new Setting("console.token", ConfigType.PASSWORD, NONE, null, 0, 0, List.of(),
-"A token that the console and the metrics require if the broker has no logins. The commands of a pipeline set it to the token of a webhook source."));
+    static final Setting CONSOLE_TOKEN = add(
+            new Setting(
+                    "console.token",
+                    ConfigType.PASSWORD,
+                    NONE,
+                    null,
+                    0,
+                    0,
+                    List.of(),
+                    "A token that the console and the metrics require if the broker has no logins. The commands of a pipeline set it to the token of a webhook source."));
     static final Setting CONSOLE_MAX_CONNECTIONS = add(
             Setting.int32(
                     "console.max.connections",

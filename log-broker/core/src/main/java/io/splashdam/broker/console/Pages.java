@@ -76,8 +76,9 @@ public final class Pages implements HttpHandler {
         HttpGuard.Refusal foreign = guard.checkSite(request.headers(), !request.isApi());
         if (request.isProbe()) {
             // Probes answer everyone. They hide their details from other web sites, and if needed from other machines.
-            boolean isTrusted = (request.peer().isLoopbackAddress() || !site.monitors().isSecured())
-                    && site.tokens().refusal(request, site.monitors()) == null;
+            boolean isTrusted =
+                    (request.peer().isLoopbackAddress() || !site.monitors().isSecured())
+                            && site.tokens().refusal(request, site.monitors()) == null;
             Probes probes = new Probes(site, foreign == null && isTrusted);
             return path.contains("health") ? probes.health() : probes.ready();
         }

@@ -40,7 +40,11 @@ public final class EscapingLogger extends LegacyAbstractLogger {
 
     @Override
     protected void handleNormalizedLoggingCall(
-            Level level, @Nullable Marker marker, String format, Object @Nullable [] arguments, @Nullable Throwable failure) {
+            Level level,
+            @Nullable Marker marker,
+            String format,
+            Object @Nullable [] arguments,
+            @Nullable Throwable failure) {
         LoggingEventBuilder event = target.atLevel(level);
         if (event instanceof CallerBoundaryAware located) {
             located.setCallerBoundary(getFullyQualifiedCallerName());

@@ -30,7 +30,8 @@ public final class Printable {
                 case '\n' -> escaped.append(keepsLineFeeds ? "\n" : "\\n");
                 case '\r' -> escaped.append("\\r");
                 case '\t' -> escaped.append("\\t");
-                default -> escaped.append(isControl(next) ? "\\u" + HexFormat.of().toHexDigits(next) : next);
+                default ->
+                    escaped.append(isControl(next) ? "\\u" + HexFormat.of().toHexDigits(next) : next);
             }
         }
         return escaped.toString();

@@ -25,7 +25,8 @@ public final class PrivateDirectory {
         try {
             return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
                     ? Files.createDirectory(
-                            directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")))
+                            directory,
+                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")))
                     : Files.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
             // Another process may have created it meanwhile.

@@ -20,7 +20,11 @@ class EscapingLoggerTest {
         logger.addAppender(events);
 
         EscapingLogger.of(EscapingLoggerTest.class)
-                .error("{} is {}", "a\033[2J\r\n{}", "ä\233\\", new IOException("outer", new NumberFormatException("1\033\n2")));
+                .error(
+                        "{} is {}",
+                        "a\033[2J\r\n{}",
+                        "ä\233\\",
+                        new IOException("outer", new NumberFormatException("1\033\n2")));
 
         assertThat(events.list).singleElement().satisfies(event -> {
             assertThat(event.getFormattedMessage()).isEqualTo("a\\u001b[2J\\r\\n{} is ä\\u009b\\");

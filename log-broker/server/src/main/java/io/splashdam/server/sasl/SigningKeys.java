@@ -50,7 +50,7 @@ final class SigningKeys {
             throw new ConfigException(
                     "sasl.oauthbearer.jwks.endpoint.url",
                     shownUrl(),
- "no keys can be read (" + reason(e) + "); check the URL and the identity provider");
+                    "no keys can be read (" + reason(e) + "); check the URL and the identity provider");
         }
         var _ = background.scheduleWithFixedDelay(
                 this::refresh, config.refreshMs(), config.refreshMs(), TimeUnit.MILLISECONDS);
@@ -99,6 +99,8 @@ final class SigningKeys {
     }
 
     private String reason(Exception failure) {
-        return failure instanceof IOException ? FailureText.of(failure).replace(url.toString(), shownUrl()) : "the content is not a JSON Web Key Set";
+        return failure instanceof IOException
+                ? FailureText.of(failure).replace(url.toString(), shownUrl())
+                : "the content is not a JSON Web Key Set";
     }
 }

@@ -143,8 +143,7 @@ public record PlanReport(PrintStream out, boolean isJson) {
         // Whoever can write a record chooses a part of its error.
         skips.stream()
                 .limit(MAX_SHOWN_SKIPS)
-                .forEach(skip ->
-                        out.println("  " + skip.part() + ": " + Printable.line(skip.error())));
+                .forEach(skip -> out.println("  " + skip.part() + ": " + Printable.line(skip.error())));
         if (skips.size() > MAX_SHOWN_SKIPS) {
             out.println("  -o json lists all");
         }

@@ -92,7 +92,8 @@ public final class HttpServers implements AutoCloseable {
 
     private void openConsole(StreamsConfig config, LogClient connection, ConsoleConfig at, PipelineInstance pipeline) {
         try {
-            console = ApplicationConsole.start(config, connection, at, streams(pipeline), tokensOf(pipeline.definition()));
+            console = ApplicationConsole.start(
+                    config, connection, at, streams(pipeline), tokensOf(pipeline.definition()));
             consoleUrl = console.url();
             pipeline.connectors().sites().showOn(console.site());
         } catch (StartFailure e) {

@@ -98,7 +98,11 @@ final class StateTransitions {
                     || cause instanceof StateException
                     || cause instanceof ShutdownRequest) {
                 // The explanation of a changed topology has several lines, which this logger would escape.
-                LoggerFactory.getLogger(StateTransitions.class).error("Application {} stops: {}", context.applicationId(), Printable.lines(String.valueOf(cause.getMessage())));
+                LoggerFactory.getLogger(StateTransitions.class)
+                        .error(
+                                "Application {} stops: {}",
+                                context.applicationId(),
+                                Printable.lines(String.valueOf(cause.getMessage())));
             } else {
                 log.error("Application {} stops: {}", context.applicationId(), cause.getMessage(), cause);
             }

@@ -257,17 +257,20 @@ class FirstPipelineIT {
 
     @Test
     void consoleOfAWebhookRequiresItsTokenOfCommands() throws Exception {
-        program.compile(source -> source.replace(
-                ".main(",
-                ".source(\"hook\", \"orders\", io.splashdam.connect.http.HttpSource.of(\"shop\").withToken(\"hunter2\")).main("));
+        program.compile(
+                source -> source.replace(
+                        ".main(",
+                        ".source(\"hook\", \"orders\", io.splashdam.connect.http.HttpSource.of(\"shop\").withToken(\"hunter2\")).main("));
         Process service = program.start("serve", "--console", "127.0.0.1:0");
         await().atMost(SOON).until(() -> program.out().contains(" ms="));
         String console = program.out().replaceAll("(?s).*console=(\\S+).*", "$1");
 
         assertThat(program.run("resume", "--list", "--console", console).err()).contains("or --token if");
-        assertThat(program.run("resume", "--list", "--console", console, "--token", "wrong").err())
+        assertThat(program.run("resume", "--list", "--console", console, "--token", "wrong")
+                        .err())
                 .contains("This port receives webhooks");
-        assertThat(program.run("resume", "--list", "--console", console, "--token", "hunter2").err())
+        assertThat(program.run("resume", "--list", "--console", console, "--token", "hunter2")
+                        .err())
                 .contains("knows no paused part");
         service.destroy();
         assertThat(service.waitFor()).isZero();

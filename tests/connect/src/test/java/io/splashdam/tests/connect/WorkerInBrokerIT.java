@@ -92,7 +92,8 @@ class WorkerInBrokerIT extends WithPlugins {
     @Test
     void aPortBeyondLoopbackWithoutLoginsIsRefused() throws Exception {
         machine.write("worker.properties", "");
-        assertThat(machine.start(BROKER.replace("--connect 127.0.0.1", "--connect 0.0.0.0")).awaitExit(2))
+        assertThat(machine.start(BROKER.replace("--connect 127.0.0.1", "--connect 0.0.0.0"))
+                        .awaitExit(2))
                 .contains("listeners", "could run code without a login", "splashdam secure");
 
         machine.write("worker.properties", "admin.listeners=http://0.0.0.0:0");
@@ -101,7 +102,11 @@ class WorkerInBrokerIT extends WithPlugins {
 
     @Test
     void portsOfAContainerRefuseAWebSiteThatHasReboundItsName() throws Exception {
-        machine.write("worker.properties", "rest.host.names=connect", "rest.advertised.host.name=worker-1", "rest.login.required=false");
+        machine.write(
+                "worker.properties",
+                "rest.host.names=connect",
+                "rest.advertised.host.name=worker-1",
+                "rest.login.required=false");
         var broker = machine.start(BROKER.replace("--connect 127.0.0.1", "--connect 0.0.0.0")
                         .replace("--console 127.0.0.1", "--console 0.0.0.0")
                 + " --set console.host.names=proxy");

@@ -201,7 +201,8 @@ final class BucketSinkLock implements FileSinkLock {
         hasFailed = false;
     }
 
-    private static void upload(FileChannel open, Entry entry, Columns columns, boolean escapesFormulas, Location folder) throws IOException {
+    private static void upload(FileChannel open, Entry entry, Columns columns, boolean escapesFormulas, Location folder)
+            throws IOException {
         String name = entry.finalName() + SinkFiles.NEW;
         Format format = entry.conversion();
         if (format == null) {

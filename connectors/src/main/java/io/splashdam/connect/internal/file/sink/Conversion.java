@@ -57,7 +57,8 @@ final class Conversion {
     private final Map<String, List<Run>> runsByFolder;
 
     /** Finds the records of an open file, which the caller closes. */
-    Conversion(FileChannel open, Entry entry, Format format, Columns columns, boolean escapesFormulas) throws IOException {
+    Conversion(FileChannel open, Entry entry, Format format, Columns columns, boolean escapesFormulas)
+            throws IOException {
         this.open = open;
         this.name = entry.openName();
         this.format = format;
@@ -88,7 +89,8 @@ final class Conversion {
     }
 
     /** Does what is left of a conversion on a disk, which may be nothing. */
-    static void finish(Path directory, Entry entry, Format format, Columns columns, boolean escapesFormulas) throws IOException {
+    static void finish(Path directory, Entry entry, Format format, Columns columns, boolean escapesFormulas)
+            throws IOException {
         Path open = directory.resolve(entry.openName());
         Path staged = directory.resolve(entry.openName() + ".staged");
         if (Files.exists(open)) {

@@ -206,7 +206,8 @@ public record DatabaseClient(String url, Map<String, String> properties, int tim
                     dependency,
                     dependency);
             throw new IOException(
-                    this + ": there is no JDBC driver for this address; add " + jar() + " to " + place, withoutSecrets(e));
+                    this + ": there is no JDBC driver for this address; add " + jar() + " to " + place,
+                    withoutSecrets(e));
         }
     }
 

@@ -56,6 +56,8 @@ public record ListenerScope(Settings settings, String listener, String mechanism
 
     public ConfigException invalid(Setting setting, String remedy) {
         return new ConfigException(
-                effective(setting).name(), setting.isSensitive() ? Secret.HIDDEN : Secret.shownUrl(text(setting)), remedy);
+                effective(setting).name(),
+                setting.isSensitive() ? Secret.HIDDEN : Secret.shownUrl(text(setting)),
+                remedy);
     }
 }
