@@ -102,7 +102,7 @@ class PipelineConnectorsIT {
                         + " files, which may be corrected or replaced. Use log for a log file, which only grows and is rotated",
                 "source.in.type=fil;source.in.topic=t | source.in.type=fil: expected files, log, jdbc, topic or http",
                 "source.in.type=log;source.in.topic=t;source.in.path=p;source.in.paht=q | source.in.paht is not a"
-                        + " known setting; expected one of charset, csv.locale, csv.locale.columns, csv.names,"
+                        + " known setting; expected one of charset, csv.escape.formulas, csv.locale, csv.locale.columns, csv.names,"
                         + " csv.null.padding, csv.nullstr, csv.separator, csv.skip, format, key, max.record.bytes, path,"
                         + " rotated.files, rotation.wait.ms, topic, type",
                 "source.in.type=log;source.in.topic=t;source.in.path=p;source.in.once=yes | source.in.once=yes:"
