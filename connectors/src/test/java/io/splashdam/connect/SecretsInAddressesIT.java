@@ -69,11 +69,13 @@ class SecretsInAddressesIT {
                 .hasMessageNotContaining(SECRET);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"jdbc:unknown://127.0.0.1/shop?password=hunter2", "jdbc:h2:shop;PASSWORD=hunter2"})
-    void aDriverDoesNotQuoteThePasswordInItsUrl(String url) {
+    @Test
+    void aDriverDoesNotQuoteThePasswordInItsUrl() {
+        // This driver takes the password for a port.
+        String url = "jdbc:mariadb://127.0.0.1:hunter2@127.0.0.1/shop";
+
         Throwable failure = catchThrowable(() -> new DatabaseClient(url, Map.of(), 1_000).connect());
 
-        assertThat(PluginErrors.trace(failure)).contains("shop").doesNotContain(SECRET);
+        assertThat(PluginErrors.trace(failure)).contains("Incorrect port value").doesNotContain(SECRET);
     }
 }
