@@ -1,17 +1,16 @@
 package io.splashdam.streams.errors;
 
+import io.splashdam.broker.failure.EscapingLogger;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Skips records that cannot be written. Kafka Streams does not have this class. They are counted, logged, and sent to
  * the dead letter topic if there is one. Thread-safe.
  */
 public class LogAndContinueProductionExceptionHandler implements ProductionExceptionHandler {
-    private final FailureLog log =
-            new FailureLog(LoggerFactory.getLogger(LogAndContinueProductionExceptionHandler.class));
+    private final FailureLog log = new FailureLog(EscapingLogger.of(LogAndContinueProductionExceptionHandler.class));
     private volatile @Nullable String deadLetterTopic;
 
     @Override

@@ -3,6 +3,7 @@ package io.splashdam.connect.internal.file.sink;
 import static java.util.stream.Collectors.toMap;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.file.sink.FileSinkOptions.Format;
@@ -34,11 +35,10 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes files that are complete as soon as they have their final names. Its {@link FileSinkLock} keeps the open files. */
 public final class FileSinkWriter implements RewindableSink, BufferingSink {
-    private static final Logger log = LoggerFactory.getLogger(FileSinkWriter.class);
+    private static final Logger log = EscapingLogger.of(FileSinkWriter.class);
     private static final Pattern FILE_NAME = Pattern.compile("(.+?)-\\d{20}(?:-(\\d{20})\\.[^.]+|\\.tmp)");
 
     private final FileSinkOptions sink;
@@ -68,7 +68,7 @@ public final class FileSinkWriter implements RewindableSink, BufferingSink {
             throws IOException {
         if (sink.format().hasColumns()) {
             // A missing module must be reported before a record is accepted.
-            Conversion.writerOf(sink.format());
+            Conversion.writerOf(sink.format(), sink.escapesFormulas());
         }
 
         FileSinkLock lock = FileSinkLock.take(directory, context.id());
@@ -130,7 +130,7 @@ public final class FileSinkWriter implements RewindableSink, BufferingSink {
         if (entry.conversion() != null) {
             settleColumns();
         }
-        lock.finish(entry, columns);
+        lock.finish(entry, columns, sink.escapesFormulas());
     }
 
     private void settleColumns() throws IOException {
