@@ -206,6 +206,10 @@
                   <type>file</type><src>${project.basedir}/../../bin/splashdam</src>
                   <mapper><type>perm</type><prefix>/usr/share/splashdam/bin</prefix><filemode>755</filemode></mapper>
                 </data>
+                <data>
+                  <type>file</type><src>${project.basedir}/../../bin/java-options</src>
+                  <mapper><type>perm</type><prefix>/usr/share/splashdam/bin</prefix></mapper>
+                </data>
                 <data><type>link</type><linkName>/usr/bin/splashdam</linkName><linkTarget>../share/splashdam/bin/splashdam</linkTarget></data>
                 <data>
                   <type>file</type><src>${project.basedir}/src/config/server.properties</src><conffile>true</conffile>

@@ -2,7 +2,12 @@
   <fileSets>
     <fileSet>
       <directory>${project.basedir}/../../bin</directory><outputDirectory>bin</outputDirectory>
+      <includes><include>splashdam</include></includes>
       <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../../bin</directory><outputDirectory>bin</outputDirectory>
+      <includes><include>splashdam.cmd</include><include>java-options</include></includes>
     </fileSet>
     <fileSet><directory>${project.basedir}/src/config</directory><outputDirectory>config</outputDirectory></fileSet>
     <fileSet>

@@ -32,6 +32,7 @@ final class TrainingRun {
     private static final PrintStream DISCARD =
             new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
 
+    private static final long TIMEOUT_MS = 60_000;
     private static final long CLUSTER_TIMEOUT_MS = 15_000;
 
     private TrainingRun() {}
@@ -42,6 +43,7 @@ final class TrainingRun {
      * @param args a directory for the data of the brokers, which the caller deletes
      */
     public static void main(String[] args) throws IOException, InterruptedException {
+        haltAfterTimeout();
         Main.chooseLogging("broker");
         Node broker = Node.start("--data", args[0] + "/single", "--listen", "127.0.0.1:0", "--console", "127.0.0.1:0");
         String ready = broker.output().nextLine();
@@ -66,8 +68,16 @@ final class TrainingRun {
         sun.misc.Signal.raise(new sun.misc.Signal("TERM"));
         broker.thread().join();
         Main.run(new Terminal(InputStream.nullInputStream(), DISCARD, DISCARD), "demo");
-        startCluster(args[0]);
+        if (!System.getProperty("os.name").startsWith("Windows")) {
+            startCluster(args[0]);
+        }
         System.exit(0);
+    }
+
+    /** The user's command waits for this run, and the launchers have no tool that could limit its time on each system. */
+    private static void haltAfterTimeout() {
+        CompletableFuture.delayedExecutor(TIMEOUT_MS, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> Runtime.getRuntime().halt(1));
     }
 
     private record Node(Thread thread, Scanner output) {

@@ -22,6 +22,7 @@ final class LinkedInstallation {
     static void use(Path directory) throws IOException {
         Path launcher = Files.createDirectories(directory.resolve("bin")).resolve("splashdam");
         Files.copy(Path.of("../bin/splashdam"), launcher, StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(Path.of("../bin/java-options"), launcher.resolveSibling("java-options"));
         String classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> Path.of(entry).toUri().toString())
                 .collect(Collectors.joining(" "));

@@ -1,5 +1,6 @@
 package io.splashdam.app.distribution;
 
+import java.nio.file.StandardCopyOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,12 @@ final class Installation {
         }
         launcher.add(root.resolve("bin/splashdam").toString());
         return start(directory, launcher, arguments);
+    }
+
+    static void copyLauncherTo(Path bin) throws IOException {
+        for (String name : List.of("splashdam", "java-options")) {
+            Files.copy(ROOT.resolve("bin").resolve(name), bin.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+        }
     }
 
     private static boolean canChangeUser() {

@@ -27,6 +27,7 @@ class InstallationIT {
     @Test
     void hasTheFilesThatKafkaUsersExpect() {
         assertThat(Installation.ROOT.resolve("bin/splashdam")).isExecutable();
+        assertThat(Installation.ROOT.resolve("bin/splashdam.cmd")).content().startsWith("@echo off\r\n");
         assertThat(Installation.ROOT.resolve("config/server.properties")).isRegularFile();
         assertThat(Installation.ROOT.resolve("LICENSE")).isRegularFile();
         assertThat(Installation.ROOT.resolve("README.md")).isRegularFile();
@@ -51,7 +52,7 @@ class InstallationIT {
         root = Files.createDirectory(directory.resolve("with a space"));
         Files.createSymbolicLink(root.resolve("lib"), Installation.ROOT.resolve("lib"));
         Path bin = Files.createDirectory(root.resolve("bin"));
-        Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
+        Installation.copyLauncherTo(bin);
 
         assertThat(start("broker", "--listen", "127.0.0.1:0", "--connect", "127.0.0.1:0")
                         .waitFor())

@@ -57,7 +57,7 @@ class JavaOptionsIT {
     private String launch(String asJava, String command, String variable, String options) throws Exception {
         Path bin = Files.createDirectory(root.resolve("bin"));
 
-        Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
+        Installation.copyLauncherTo(bin);
         Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\n" + asJava + " \"$@\"\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
         Files.writeString(root.resolve("release"), "JAVA_VERSION=\"25\"\n");
