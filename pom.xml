@@ -163,6 +163,7 @@
     <assertj.version>3.27.7</assertj.version>
     <asm.version>9.11.1</asm.version>
     <awaitility.version>4.4.1</awaitility.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <archunit.version>1.5.1</archunit.version>
     <!-- The next six are those of Spring Boot 4.1, which tests us with older Kafka clients. tests/frameworks/cloud-stream has 4.2. -->
     <spring.kafka.version>4.1.3</spring.kafka.version>
@@ -360,6 +361,7 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
+      <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>${jimfs.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring.kafka.version}</version></dependency>
       <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${spring.version}</version></dependency>

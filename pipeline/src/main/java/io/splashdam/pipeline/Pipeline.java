@@ -1,6 +1,7 @@
 package io.splashdam.pipeline;
 
 import io.splashdam.broker.storage.Location;
+import io.splashdam.broker.storage.Schemes;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineFile;
@@ -268,7 +269,6 @@ public final class Pipeline implements AutoCloseable {
      * Copies the state and the offsets of all applications to a new or empty directory, as {@code splashdam savepoint} does.
      * {@link #rollback(Path)} goes back to them. Call it before the start or after {@link #close}. Producers may go on.
      *
-     * @param directory can be in a bucket, as in {@code Path.of("s3://bucket/before-v2")}
      * @throws PipelineException if an application is running, or the directory cannot be used
      */
     public ResetReport savepoint(Path directory) {
@@ -280,6 +280,16 @@ public final class Pipeline implements AutoCloseable {
         return whileStopped(new SavepointOperation(Location.of(directory)), options.shared);
     }
 
+    /** Like {@link #savepoint(Path)}, for a directory or for a prefix in a bucket, such as {@code s3://bucket/before-v2}. */
+    public ResetReport savepoint(String directory) {
+        return savepoint(Schemes.path(directory));
+    }
+
+    /** Like {@link #savepoint(String)}, with options. */
+    public ResetReport savepoint(String directory, SavepointOptions options) {
+        return savepoint(Schemes.path(directory), options);
+    }
+
     /**
      * Returns all applications to the state and the offsets of a savepoint, as {@code splashdam rollback} does.
      * No output is emptied. Call it before the start or after {@link #close}. It can be repeated after a failure.
@@ -288,6 +298,16 @@ public final class Pipeline implements AutoCloseable {
      */
     public ResetReport rollback(Path directory) {
         return rollback(directory, new RollbackOptions());
+    }
+
+    /** Like {@link #rollback(Path)}, for a directory or for a prefix in a bucket, such as {@code s3://bucket/before-v2}. */
+    public ResetReport rollback(String directory) {
+        return rollback(Schemes.path(directory));
+    }
+
+    /** Like {@link #rollback(String)}, with options. */
+    public ResetReport rollback(String directory, RollbackOptions options) {
+        return rollback(Schemes.path(directory), options);
     }
 
     /** Like {@link #rollback(Path)}, with options. */

@@ -2,8 +2,8 @@ package io.splashdam.app.secure;
 
 import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.controller.NewUsers;
+import io.splashdam.broker.storage.DiskLocation;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -59,7 +59,7 @@ record SecurityFiles(Path directory) {
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             }
             giveToOwnerOf(data, directory);
-            force(data);
+            new DiskLocation(data).force();
         }
         writePrivate(path(name), text);
         giveToOwnerOf(data, path(name));
@@ -95,17 +95,9 @@ record SecurityFiles(Path directory) {
         try {
             Files.writeString(temporary, text, StandardOpenOption.SYNC, LinkOption.NOFOLLOW_LINKS);
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-            force(parent);
+            new DiskLocation(parent).force();
         } finally {
             Files.deleteIfExists(temporary);
-        }
-    }
-
-    private static void force(Path directory) throws IOException {
-        if (IS_POSIX) {
-            try (FileChannel channel = FileChannel.open(directory)) {
-                channel.force(true);
-            }
         }
     }
 }

@@ -73,7 +73,7 @@ final class BrokerOptions {
 
     private static Path onDisk(String directory) {
         try {
-            return Schemes.expectDisk("the data directory", Path.of(directory));
+            return Schemes.expectDisk("the data directory", Schemes.path(directory));
         } catch (IllegalArgumentException e) {
             throw CommandFailure.usage(String.valueOf(e.getMessage()), "");
         }

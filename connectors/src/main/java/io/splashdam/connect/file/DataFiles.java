@@ -15,12 +15,14 @@ import io.splashdam.connect.internal.file.data.FileWatch;
 import io.splashdam.connect.internal.file.data.ParquetFile;
 import io.splashdam.connect.internal.file.data.TableFileSource;
 import io.splashdam.connect.internal.file.data.TableOffsets;
+import io.splashdam.connect.internal.file.read.PathAndGlob;
 import io.splashdam.connect.internal.file.read.RecordSettings;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
@@ -82,7 +84,7 @@ public final class DataFiles implements RereadableSourceConnector {
      *     {@code *} matches within a name, and {@code **} matches any number of directories
      */
     public static DataFiles mirror(String pathOrGlob) {
-        return of(pathOrGlob, true);
+        return of(PathAndGlob.parse(pathOrGlob, FileSystems.getDefault()), true);
     }
 
     /** Reads the lines of a file, or of the files directly in a directory, as a feed. See {@link #feed(String)}. */
@@ -98,14 +100,11 @@ public final class DataFiles implements RereadableSourceConnector {
      * @param pathOrGlob as for {@link #mirror(String)}
      */
     public static DataFiles feed(String pathOrGlob) {
-        return of(pathOrGlob, false);
+        return of(PathAndGlob.parse(pathOrGlob, FileSystems.getDefault()), false);
     }
 
-    private static DataFiles of(String pathOrGlob, boolean isMirror) {
-        int start = FileSelection.globStart(pathOrGlob);
-        return start < 0
-                ? new DataFiles(Path.of(pathOrGlob), null, isMirror)
-                : new DataFiles(Path.of(pathOrGlob.substring(0, start)), pathOrGlob.substring(start), isMirror);
+    static DataFiles of(PathAndGlob parts, boolean isMirror) {
+        return new DataFiles(parts.path(), parts.glob(), isMirror);
     }
 
     /** Returns a copy that splits each file into records of this format. The default is lines of text. */
@@ -141,7 +140,7 @@ public final class DataFiles implements RereadableSourceConnector {
 
     /** Returns a feed that moves each file to a folder. See {@link #movingTo(Path)}. */
     public DataFiles movingTo(String done) {
-        return movingTo(Path.of(done));
+        return movingTo(Schemes.path(done));
     }
 
     /** Returns a copy with a charset for files without a byte order mark. With null, UTF-8 is assumed and text is not validated. */

@@ -128,7 +128,7 @@ public record FileSink(
 
     /** Returns a sink for a directory, or for a prefix in a bucket, such as {@code s3://bucket/out}. */
     public static FileSink into(String directory) {
-        return into(Path.of(directory));
+        return into(Schemes.path(directory));
     }
 
     /** Does the same as {@link #into(String)}. */

@@ -135,7 +135,7 @@ public final class Broker implements AutoCloseable {
         budgets = startup.budgets();
         metadataMemory = startup.startLimits(controller, this::image, monitoring);
         ring = startup.startRing(directory);
-        topics = new Topics(controller, config, this::image, metadataMemory);
+        topics = new Topics(controller, config, this::image, metadataMemory, directory.ignoresCase());
         brokerConfigChanges = new BrokerConfigChanges(controller, config, this::image);
         groupSettings = new GroupConfigChanges(controller, config, metadataMemory);
         LocalStorage storage = new LocalStorage(directory, partitions, ring, config, monitoring.topics());

@@ -24,6 +24,15 @@ public interface ControlPlaneFactory {
 
     /** Returns the implementation that {@code splashdam-kraft} provides. */
     static ControlPlaneFactory load() throws IOException {
+        return load(System.getProperty("os.name"));
+    }
+
+    /** Returns the implementation for an operating system. Fails for Windows. */
+    static ControlPlaneFactory load(String osName) throws IOException {
+        if (osName.startsWith("Windows")) {
+            throw new IOException("A node of a cluster does not run on Windows, which cannot delete the mapped files of"
+                    + " its metadata log. Start a single node, without --quorum, or use Linux, for example in WSL.");
+        }
         return ServiceLoader.load(ControlPlaneFactory.class)
                 .findFirst()
                 .orElseThrow(() -> new IOException("Cannot join a cluster: splashdam-kraft is not on the class"

@@ -46,8 +46,13 @@ final class SingleNode implements NodeMode {
             throws IOException {
         LocalQuorum quorum = LocalQuorum.open(directory.disk());
         toClose.push(quorum);
-        controller =
-                new LocalController(metadataThread, quorum, directory.clusterId(), directory.nodeId(), this::topicId);
+        controller = new LocalController(
+                metadataThread,
+                quorum,
+                directory.clusterId(),
+                directory.nodeId(),
+                this::topicId,
+                directory.ignoresCase());
         ClusterImage image = controller.load();
         return new Loaded(
                 image, controller, image::isDeleted, (topicId, partition) -> LogRemoval.Reason.TOPIC_DELETED, null);

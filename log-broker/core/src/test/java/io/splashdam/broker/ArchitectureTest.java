@@ -55,8 +55,8 @@ class ArchitectureTest {
             Set.of("log"),
             Set.of("log.segment"),
             Set.of("supervision", "backup"),
+            Set.of("log.disk"),
             Set.of(
-                    "log.disk",
                     "compaction",
                     "producer",
                     "record",
@@ -91,6 +91,16 @@ class ArchitectureTest {
     @Test
     void packagesDependOnLowerLayersOnly() {
         classes().should(dependOnLowerLayersOnly()).check(CORE);
+    }
+
+    /** Windows can neither rename nor delete a file while one of these classes has opened it. */
+    @Test
+    void filesAreOpenedThroughNio() {
+        noClasses()
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("java\\.io\\.(RandomAccessFile|File(InputStream|OutputStream|Reader|Writer))")
+                .check(CORE);
     }
 
     @Test

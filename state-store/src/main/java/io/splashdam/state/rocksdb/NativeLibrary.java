@@ -41,7 +41,9 @@ final class NativeLibrary {
     static synchronized void load() {
         if (!isLoaded) {
             String chosen = System.getenv().getOrDefault(DIRECTORY_VARIABLE, "");
-            Path directory = Path.of(chosen.isEmpty() ? System.getProperty("java.io.tmpdir") : chosen);
+            // Java loads a library only by its absolute path.
+            Path directory = Path.of(chosen.isEmpty() ? System.getProperty("java.io.tmpdir") : chosen)
+                    .toAbsolutePath();
             try {
                 URL resource = resource();
                 long sizeBytes = resource.openConnection().getContentLengthLong();

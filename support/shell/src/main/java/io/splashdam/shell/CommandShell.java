@@ -34,8 +34,8 @@ public final class CommandShell {
     /** Configures a command and its subcommands, and returns {@code root}. */
     public static CommandLine configure(CommandLine root, Terminal terminal) {
         addHelp(root);
-        root.registerConverter(Path.class, text -> convert(() -> Schemes.expectDisk("it", Path.of(text))));
-        root.registerConverter(Location.class, text -> convert(() -> Location.of(Path.of(text))));
+        root.registerConverter(Path.class, text -> convert(() -> Schemes.expectDisk("it", Schemes.path(text))));
+        root.registerConverter(Location.class, text -> convert(() -> Location.of(text)));
         root.setCaseInsensitiveEnumValuesAllowed(true);
         root.setUsageHelpWidth(USAGE_COLUMNS);
         root.setUsageHelpLongOptionsMaxWidth(USAGE_COLUMNS / 3);

@@ -8,7 +8,6 @@ import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.internal.graph.ConnectorProperties;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -57,7 +56,7 @@ final class SinkTypes {
     }
 
     private static FileSink file(ConnectorProperties properties) {
-        FileSink sink = FileSink.into(Path.of(properties.required("directory")))
+        FileSink sink = FileSink.into(properties.required("directory"))
                 .as(choice(properties, "format", FileSink.Format.TEXT))
                 .withFolders(
                         choice(properties, "folders", FileSink.Folders.NONE),

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.types;
 
+import io.splashdam.broker.storage.Schemes;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
@@ -91,7 +92,7 @@ final class SourceTypes {
     }
 
     private static SourceConnector log(ConnectorProperties connectorProperties) {
-        LogFiles byDefault = LogFiles.of(Path.of(connectorProperties.required("path")));
+        LogFiles byDefault = LogFiles.of(Schemes.path(connectorProperties.required("path")));
         FileFormat chosen = format(connectorProperties);
         if (!(chosen instanceof RecordFormat format)) {
             throw new IllegalArgumentException("format=" + (chosen instanceof WholeFiles ? "whole" : "parquet")

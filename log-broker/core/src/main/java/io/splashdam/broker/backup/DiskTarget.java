@@ -11,8 +11,11 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /** The folder of a backup that is being written. Its name ends in {@code .incomplete} until it is published. */
@@ -79,15 +82,33 @@ final class DiskTarget implements BackupTarget {
 
     @Override
     public void retain(List<BackupFile> files) throws IOException {
+        requireOwnNames(files);
         Set<Path> kept = new HashSet<>(Set.of(incomplete.resolve(Backup.LOCK)));
         files.forEach(file -> kept.add(incomplete.resolve(file.path())));
         List<Path> all = DurableFiles.tree(incomplete);
         for (int i = all.size() - 1; i >= 0; i--) {
             Path each = all.get(i);
             if (Files.isDirectory(each) && !isEmpty(each)) {
-                DurableFiles.forceDirectory(each);
+                new DiskLocation(each).force();
             } else if (!kept.contains(each)) {
                 Files.delete(each);
+            }
+        }
+    }
+
+    /** On a volume that ignores case, the files of the topic {@code Orders} would replace those of {@code orders}. */
+    private void requireOwnNames(List<BackupFile> files) throws IOException {
+        if (!Files.exists(incomplete.resolve(Backup.LOCK.toUpperCase(Locale.ROOT)))) {
+            return;
+        }
+        Map<String, String> paths = new HashMap<>();
+        for (BackupFile file : files) {
+            String other = paths.putIfAbsent(file.path().toLowerCase(Locale.ROOT), file.path());
+            if (other != null && !other.equals(file.path())) {
+                throw new BackupException(
+                        Reason.CONFLICT,
+                        target + " cannot hold both " + other + " and " + file.path()
+                                + ", because its file system ignores case: choose another volume");
             }
         }
     }
@@ -106,14 +127,14 @@ final class DiskTarget implements BackupTarget {
         }
         close();
         Files.delete(incomplete.resolve(Backup.LOCK));
-        DurableFiles.forceDirectory(incomplete);
+        new DiskLocation(incomplete).force();
         try {
             Files.move(incomplete, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (DirectoryNotEmptyException | FileAlreadyExistsException e) {
             throw new BackupException(
                     Reason.CONFLICT, target + " is no longer empty; the complete backup is in " + incomplete);
         }
-        DurableFiles.forceDirectory(target.resolveSibling("."));
+        new DiskLocation(target.resolveSibling(".")).force();
         return Summary.of(manifest);
     }
 

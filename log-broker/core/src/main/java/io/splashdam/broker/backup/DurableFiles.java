@@ -93,13 +93,6 @@ public final class DurableFiles {
         }
     }
 
-    /** Forces the names in a directory to the disk. */
-    static void forceDirectory(Path directory) throws IOException {
-        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-            names.force(true);
-        }
-    }
-
     /** Deletes a file or a directory with its content, if it exists. */
     public static void deleteTree(Path root) throws IOException {
         if (Files.exists(root)) {

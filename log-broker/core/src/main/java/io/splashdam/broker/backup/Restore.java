@@ -124,7 +124,7 @@ public final class Restore {
     private void copy(Manifest manifest) throws IOException {
         Path incomplete = data.resolve(INCOMPLETE);
         DurableFiles.write(incomplete, "This restore has not finished. Run it again.\n".getBytes(UTF_8));
-        DurableFiles.forceDirectory(data);
+        new DiskLocation(data).force();
         Manifest copied = new Backup.Copy(
                         backup,
                         new DiskLocation(data),
@@ -141,7 +141,7 @@ public final class Restore {
         }
         renewClusterId();
         Files.delete(incomplete);
-        DurableFiles.forceDirectory(data);
+        new DiskLocation(data).force();
     }
 
     /** Offsets after the backup are assigned again. The new id makes applications discard their stores (ADR 162). */

@@ -47,6 +47,7 @@ public final class LocalController implements Controller {
     private final MetadataQuorum quorum;
     private final MetadataShard shard;
     private final Supplier<UUID> topicIds;
+    private final boolean ignoresCase;
     private volatile @Nullable MetadataListener listener;
     private long compactAboveBytes = COMPACT_ABOVE_BYTES;
     private volatile long committedChanges;
@@ -65,9 +66,16 @@ public final class LocalController implements Controller {
      *
      * @param thread runs one task at a time, in order
      * @param topicIds returns a new topic id with each call
+     * @param ignoresCase whether the file system of the data directory does
      */
     public LocalController(
-            Executor thread, MetadataQuorum quorum, String clusterId, int nodeId, Supplier<UUID> topicIds) {
+            Executor thread,
+            MetadataQuorum quorum,
+            String clusterId,
+            int nodeId,
+            Supplier<UUID> topicIds,
+            boolean ignoresCase) {
+        this.ignoresCase = ignoresCase;
         this.thread = thread;
         this.quorum = quorum;
         this.shard = new MetadataShard(clusterId, nodeId);
@@ -95,10 +103,14 @@ public final class LocalController implements Controller {
 
     @Override
     public CompletableFuture<Outcome> createTopic(Topics.NewTopic topic, boolean validateOnly) {
-        return change(
-                validateOnly,
-                () -> shard.create(topicIds.get(), topic.name(), topic.partitions(), topic.configs()),
-                () -> shard.image().topic(topic.name()));
+        return change(validateOnly, () -> create(topic), () -> shard.image().topic(topic.name()));
+    }
+
+    private MetadataDecision create(Topics.NewTopic topic) {
+        Outcome refusal = ignoresCase ? NewTopicCheck.checkCase(topic.name(), shard.image()) : null;
+        return refusal != null
+                ? MetadataDecision.refuse(refusal.error(), refusal.message())
+                : shard.create(topicIds.get(), topic.name(), topic.partitions(), topic.configs());
     }
 
     @Override

@@ -75,6 +75,19 @@ final class NewTopicCheck {
         return null;
     }
 
+    /** Checks the name for a file system that ignores case, on which two such topics would share their directories. */
+    static @Nullable Outcome checkCase(String name, ClusterImage image) {
+        for (TopicImage other : image.topics()) {
+            if (name.equalsIgnoreCase(other.name()) && !name.equals(other.name())) {
+                return refused(
+                        ErrorCode.INVALID_TOPIC_EXCEPTION,
+                        "Topic '" + name + "' collides with existing topic '" + other.name()
+                                + "', because the file system of the broker ignores case. Choose another name.");
+            }
+        }
+        return null;
+    }
+
     private static @Nullable Outcome checkConfigs(Map<String, String> configs, BrokerConfig broker) {
         for (Map.Entry<String, String> config : configs.entrySet()) {
             if (config.getValue() == null) {

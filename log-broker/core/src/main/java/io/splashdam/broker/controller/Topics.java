@@ -45,16 +45,22 @@ public final class Topics {
     private final Supplier<ClusterImage> image;
     private final Map<String, CompletableFuture<Outcome>> creationsInProgress;
     private final MetadataMemory memory;
+    private final boolean ignoresCase;
     private final Owner owner;
 
     /**
      * Creates the front end for topics.
      *
      * @param image returns the current metadata
+     * @param ignoresCase whether the file system of the data directory does
      */
     public Topics(
-            Controller controller, DynamicBrokerConfig config, Supplier<ClusterImage> image, MetadataMemory memory) {
-        this(controller, config, image, new ConcurrentHashMap<>(), memory, Owner.NONE);
+            Controller controller,
+            DynamicBrokerConfig config,
+            Supplier<ClusterImage> image,
+            MetadataMemory memory,
+            boolean ignoresCase) {
+        this(controller, config, image, new ConcurrentHashMap<>(), memory, ignoresCase, Owner.NONE);
     }
 
     private Topics(
@@ -63,7 +69,9 @@ public final class Topics {
             Supplier<ClusterImage> image,
             Map<String, CompletableFuture<Outcome>> creationsInProgress,
             MetadataMemory memory,
+            boolean ignoresCase,
             Owner owner) {
+        this.ignoresCase = ignoresCase;
         this.memory = memory;
         this.owner = owner;
         this.creationsInProgress = creationsInProgress;
@@ -74,7 +82,8 @@ public final class Topics {
 
     /** Returns a view that makes changes for a client, see {@link Controller#onBehalfOf}. */
     public Topics onBehalfOf(Caller caller) {
-        return new Topics(controller.onBehalfOf(caller), config, image, creationsInProgress, memory, caller.owner());
+        return new Topics(
+                controller.onBehalfOf(caller), config, image, creationsInProgress, memory, ignoresCase, caller.owner());
     }
 
     /**
@@ -116,6 +125,10 @@ public final class Topics {
             return belongsToRegistry();
         }
         Outcome refusal = NewTopicCheck.check(request, image.get(), config.current());
+        // The controller of a cluster does not know this rule. That of a single node applies it itself.
+        if (refusal == null && ignoresCase && image.get().isCluster()) {
+            refusal = NewTopicCheck.checkCase(request.name(), image.get());
+        }
         if (refusal != null) {
             return CompletableFuture.completedFuture(refusal);
         }

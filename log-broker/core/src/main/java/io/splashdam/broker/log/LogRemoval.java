@@ -5,6 +5,7 @@ import io.splashdam.broker.log.disk.Disk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.observe.EventLine;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -80,7 +81,15 @@ public final class LogRemoval {
                 .with("directory", name)
                 .with("reason", reason.name().toLowerCase(Locale.ROOT))
                 .toString());
-        disk.deleteTree(directory);
+        try {
+            disk.deleteTree(directory);
+        } catch (FileSystemException e) {
+            // On Windows, an open file can prevent the deletion. The directory of a deleted log is in nobody's way.
+            if (!directory.endsWith(PartitionMetadata.DELETED)) {
+                throw e;
+            }
+            log.warn("{} cannot be deleted, so the next start deletes it: {}", directory, FailureText.of(e));
+        }
     }
 
     /** Sets aside what a new log would overwrite in its directory, if there is anything. */

@@ -6,6 +6,7 @@ import io.splashdam.broker.log.disk.LogFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.util.Base64;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -88,9 +89,28 @@ public final class PartitionMetadata {
     public static String renameDeleted(Disk disk, String directory, UUID owner) throws IOException {
         String away = deletedPath(directory, owner);
         disk.deleteTree(away);
-        disk.rename(directory, away);
+        try {
+            disk.rename(directory, away);
+        } catch (AccessDeniedException e) {
+            moveFiles(disk, directory, away);
+        }
         disk.forceDirectory(LogFiles.LOGS);
         return away;
+    }
+
+    /**
+     * Windows cannot rename a directory while a reader or the cleaner has one of its files open, but it can move that file. The topic
+     * id stays until the end, so that a crash leaves no segments without an owner.
+     */
+    private static void moveFiles(Disk disk, String directory, String away) throws IOException {
+        disk.createDirectories(away);
+        for (String name : disk.list(directory)) {
+            if (!name.equals(FILE)) {
+                disk.rename(directory + '/' + name, away + '/' + name);
+            }
+        }
+        disk.forceDirectory(directory);
+        disk.deleteTree(directory);
     }
 
     /**

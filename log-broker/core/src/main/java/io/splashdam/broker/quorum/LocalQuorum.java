@@ -265,7 +265,7 @@ public final class LocalQuorum implements MetadataQuorum {
                 compacted.force();
             }
             for (int i = 0; i < FILES.size(); i++) {
-                disk.rename(FILES.get(i) + LogFiles.TEMPORARY, FILES.get(i));
+                closeAndReplace(i);
                 // Until the directory is forced, it is unknown which files a restart would find.
                 failed = true;
                 unused.set(i, files.set(i, unused.get(i)));
@@ -275,6 +275,21 @@ public final class LocalQuorum implements MetadataQuorum {
             failed = false;
         } finally {
             closeAll(unused);
+        }
+    }
+
+    /** Windows cannot replace an open file. If the replacement fails, the old file is open again. */
+    private void closeAndReplace(int index) throws IOException {
+        String path = FILES.get(index);
+        try {
+            files.get(index).close();
+            disk.rename(path + LogFiles.TEMPORARY, path);
+        } catch (IOException e) {
+            boolean hadFailed = failed;
+            failed = true;
+            files.set(index, disk.open(path));
+            failed = hadFailed;
+            throw e;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.splashdam.broker.storage;
 
-import java.io.File;
+import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -73,7 +74,8 @@ public record DiskLocation(Path path) implements Location {
         }
         Path inner = path.toAbsolutePath().normalize();
         Path outer = other.path.toAbsolutePath().normalize();
-        return inner.startsWith(outer) ? outer.relativize(inner).toString().replace(File.separatorChar, '/') : null;
+        String separator = path.getFileSystem().getSeparator();
+        return inner.startsWith(outer) ? outer.relativize(inner).toString().replace(separator, "/") : null;
     }
 
     @Override
@@ -135,6 +137,19 @@ public record DiskLocation(Path path) implements Location {
         return FileChannel.open(path, StandardOpenOption.READ);
     }
 
+    /**
+     * Reads a range of a file into the beginning of an array. An interrupt does not make it fail, and other threads can delete the file
+     * meanwhile, also on Windows.
+     *
+     * @throws EOFException if the file is shorter
+     */
+    public void readFully(long position, byte[] into, int length) throws IOException {
+        try (var in = new DataInputStream(Files.newInputStream(path))) {
+            in.skipNBytes(position);
+            in.readFully(into, 0, length);
+        }
+    }
+
     @Override
     public Upload create() throws IOException {
         createParent();
@@ -185,11 +200,22 @@ public record DiskLocation(Path path) implements Location {
         Files.deleteIfExists(path);
     }
 
+    /** Does nothing on Windows, where Java cannot open a directory. A file must be forced through a channel that can write. */
     @Override
     public void force() throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
+        if (isFile()) {
+            throw new IllegalStateException("Expected a directory to force, but " + path + " is a file");
         }
+        if (canOpenDirectories()) {
+            try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    /** Returns whether a directory of this file system can be opened as a channel. */
+    public boolean canOpenDirectories() {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
     @Override

@@ -29,6 +29,11 @@ public interface Location {
         return Schemes.locate(path);
     }
 
+    /** Does the same as {@link #of(Path)} for a text. Windows has no path for {@code s3://bucket/prefix}. */
+    static Location of(String pathOrUrl) {
+        return of(Schemes.path(pathOrUrl));
+    }
+
     /** Returns the path on the disk, or null in a bucket. */
     @Nullable
     Path diskPath();

@@ -1,5 +1,9 @@
 package io.splashdam.broker.storage;
 
+import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ServiceLoader;
 import java.util.regex.Matcher;
@@ -17,7 +21,26 @@ public final class Schemes {
 
     private Schemes() {}
 
-    /** Does the same as {@link Location#of}, with the key of a setting at the beginning of a refusal. */
+    /** Does the same as {@link Path#of}, but also accepts a URL on Windows. Such a path is only a name for {@link Location#of(Path)}. */
+    public static Path path(String text) {
+        return path(text, FileSystems.getDefault());
+    }
+
+    /** Like {@link #path(String)}, for another file system. */
+    public static Path path(String text, FileSystem disk) {
+        try {
+            return disk.getPath(text);
+        } catch (InvalidPathException e) {
+            if (!URL.matcher(text).matches()) {
+                throw e;
+            }
+            // Windows forbids the colon. Each Java has the file system of its own classes, whose paths are like those
+            // of Unix.
+            return FileSystems.getFileSystem(URI.create("jrt:/")).getPath(text);
+        }
+    }
+
+    /** Does the same as {@link Location#of(Path)}, with the key of a setting at the beginning of a refusal. */
     public static Location locate(String key, Path path) {
         try {
             return locate(path);
@@ -26,7 +49,7 @@ public final class Schemes {
         }
     }
 
-    /** Implements {@link Location#of}. */
+    /** Implements {@link Location#of(Path)}. */
     static Location locate(Path path) {
         Matcher url = URL.matcher(path.toString());
         if (!url.matches()) {

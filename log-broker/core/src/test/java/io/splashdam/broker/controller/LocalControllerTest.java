@@ -15,7 +15,7 @@ class LocalControllerTest {
     void producerIdDoesNotWaitForQueuedChanges() throws IOException {
         Queue<Runnable> tasks = new ArrayDeque<>();
         try (LocalQuorum quorum = LocalQuorum.open(new MemoryDisk())) {
-            var controller = new LocalController(tasks::add, quorum, "c", 1, UUID::randomUUID);
+            var controller = new LocalController(tasks::add, quorum, "c", 1, UUID::randomUUID, false);
             controller.load();
             var deletion = controller.deleteTopic("orders");
             var id = controller.nextProducerId();

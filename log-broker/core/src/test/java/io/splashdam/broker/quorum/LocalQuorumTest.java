@@ -7,6 +7,7 @@ import io.splashdam.broker.log.disk.FileDisk;
 import io.splashdam.broker.log.disk.LogFiles;
 import io.splashdam.broker.log.disk.MemoryDisk;
 import io.splashdam.broker.log.journal.CheckpointFile;
+import io.splashdam.broker.simulation.WindowsDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -158,5 +159,30 @@ class LocalQuorumTest {
             quorum.append(commands("c"));
         }
         assertThat(replayed()).containsExactly("ab", "c");
+    }
+
+    @Test
+    void compactionReplacesNoOpenFile() throws IOException {
+        var windows = new WindowsDisk(new MemoryDisk());
+        try (LocalQuorum quorum = LocalQuorum.open(windows)) {
+            replayed(quorum);
+            quorum.append(commands("a", "b"));
+            quorum.compact(commands("ab"));
+            quorum.append(commands("c"));
+            assertThat(replayed(quorum)).containsExactly("ab", "c");
+        }
+    }
+
+    @Test
+    void appendsContinueIfAnotherProgramPreventsTheCompaction() throws IOException {
+        var windows = new WindowsDisk(new MemoryDisk());
+        try (LocalQuorum quorum = LocalQuorum.open(windows);
+                var _ = windows.open(LocalQuorum.FILES.getFirst())) {
+            replayed(quorum);
+            quorum.append(commands("a", "b"));
+            assertThatThrownBy(() -> quorum.compact(commands("ab"))).isInstanceOf(IOException.class);
+            quorum.append(commands("c"));
+            assertThat(replayed(quorum)).containsExactly("a", "b", "c");
+        }
     }
 }

@@ -51,6 +51,9 @@ final class Simulation {
     private final SplittableRandom random;
     private final SimulatedDisk disk;
     private final Disk seenDisk;
+    /** Is used by every third seed. */
+    private final WindowsDisk windows;
+
     private final InjectedDefect defect;
     private final LogDirectoryConfig config;
 
@@ -93,7 +96,8 @@ final class Simulation {
         this.random = new SplittableRandom(seed);
         this.disk = new SimulatedDisk(new SplittableRandom(seed + 1));
         this.defect = defect;
-        this.seenDisk = defect.between(disk);
+        this.windows = new WindowsDisk(disk);
+        this.seenDisk = defect == InjectedDefect.NONE && seed % 3 == 0 ? windows : defect.between(disk);
         this.hasDirectWrites = seed % 2 == 1;
         this.isHeavy = random.nextInt(3) == 0;
         this.surprisePerMille = seed % 4 == 0 ? 3 : 0;
@@ -131,7 +135,17 @@ final class Simulation {
             steps++;
         }
         settle();
+        requireOnlyHandledRefusals();
         return new Outcome(steps, crashes, crashesInRecovery, starts, disk.failedForces(), cleanings, disk.surprises());
+    }
+
+    /** Only the deletion of a log expects open files. Other refusals would pass for one of the simulated failures. */
+    private void requireOnlyHandledRefusals() {
+        for (String refusal : windows.refusals()) {
+            if (!refusal.matches("rename the directory logs/.*|delete the directory logs/.*-delete")) {
+                throw new AssertionError("Expected to work on Windows, but it refuses to " + refusal);
+            }
+        }
     }
 
     private void stepOrCrash() throws IOException {
@@ -635,6 +649,7 @@ final class Simulation {
                 disk.failSometimes(10, 10);
             }
             starts++;
+            windows.endProcess();
             try {
                 recover();
                 break;

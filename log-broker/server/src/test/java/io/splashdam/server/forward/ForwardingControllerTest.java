@@ -128,7 +128,8 @@ class ForwardingControllerTest {
                 controller,
                 new DynamicBrokerConfig(BrokerConfig.of(settings)),
                 () -> image,
-                new MetadataMemory(Budgets.unlimited(), () -> image));
+                new MetadataMemory(Budgets.unlimited(), () -> image),
+                false);
     }
 
     private CompletableFuture<ByteBuffer> receive(ByteBuffer request) {

@@ -10,8 +10,7 @@ import io.splashdam.pipeline.internal.reset.Operation;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.Terminal;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.File;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -122,11 +121,11 @@ abstract class PipelineCommand implements Runnable {
     /** Returns the directory of a savepoint, which is the command's own parameter. */
     final Location directory(@Nullable String parsed) {
         String directory = origin.parameter(parsed);
-        if (directory == null || Files.isRegularFile(Path.of(directory))) {
+        if (directory == null || new File(directory).isFile()) {
             throw usage("the DIR of the savepoint is needed as the last parameter");
         }
         try {
-            return Location.of(Path.of(directory));
+            return Location.of(directory);
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         }

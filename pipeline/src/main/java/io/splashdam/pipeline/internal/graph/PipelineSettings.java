@@ -296,7 +296,7 @@ public record PipelineSettings(
     /** Returns the value of a key that cannot name a bucket. */
     public static Path diskPath(String key, String value) {
         try {
-            return Schemes.expectDisk(key, Path.of(value));
+            return Schemes.expectDisk(key, Schemes.path(value));
         } catch (IllegalArgumentException e) {
             throw usage(String.valueOf(e.getMessage()));
         }

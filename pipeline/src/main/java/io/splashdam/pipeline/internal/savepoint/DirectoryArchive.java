@@ -73,10 +73,7 @@ final class DirectoryArchive extends Archive {
                     flush();
                     file.publish();
                 }
-                Path path = directory.diskPath();
-                if (path == null || isPosix(path)) {
-                    directory.force();
-                }
+                directory.force();
             }
         };
     }

@@ -32,7 +32,7 @@ public record Remedy(String tool, String program, String java) {
     public static final Remedy SET = new Remedy("", "--set ", "");
 
     public static Remedy rollback(String directory) {
-        return executed("rollback", directory, "rollback(Path.of(" + literal(directory) + "))")
+        return executed("rollback", directory, "rollback(" + literal(directory) + ")")
                 .inJavaAlso("`splashdam rollback`");
     }
 

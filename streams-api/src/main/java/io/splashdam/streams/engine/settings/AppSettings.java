@@ -230,7 +230,7 @@ public final class AppSettings {
     public Path stateDirectory(LogClient logClient) {
         HostBroker host = logClient.host();
         Path ofHost = host == null || given.containsKey("state.dir") ? null : host.stateDirectory();
-        return ofHost != null ? ofHost : Schemes.expectDisk("state.dir", Path.of(text("state.dir")));
+        return ofHost != null ? ofHost : Schemes.expectDisk("state.dir", Schemes.path(text("state.dir")));
     }
 
     /** Returns the setting {@code exchange}, if it is given. */

@@ -28,7 +28,7 @@ class RemedyTest {
 
     @Test
     void aPathBecomesAJavaLiteral() {
-        assertThat(Remedy.rollback("C:\\saved").java()).contains("Path.of(\"C:\\\\saved\")");
+        assertThat(Remedy.rollback("C:\\saved").java()).contains("rollback(\"C:\\\\saved\")");
     }
 
     private static void expect(Audience audience, String text) {

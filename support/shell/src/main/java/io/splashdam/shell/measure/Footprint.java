@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * Holds the resources that a Java process occupies. A value is NaN if it is not available: the heap requires the
- * {@code jcmd} of a JDK, and the others require {@code /proc}.
+ * {@code jcmd} of a JDK, and the counts require {@code /proc}.
  *
  * @param liveHeapMb the size of the reachable objects in units of 10⁶ bytes
  */

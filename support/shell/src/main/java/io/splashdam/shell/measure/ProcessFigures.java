@@ -3,11 +3,12 @@ package io.splashdam.shell.measure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Holds the resource usage of a process since its start, as reported by the kernel. All values are zero if the system
- * has no {@code /proc}.
+ * Holds the resource usage of a process since its start, as reported by the kernel. The written bytes are zero if the system
+ * has no {@code /proc}. All values are zero if the process has ended.
  *
  * @param cpuNs user and system time
  * @param residentBytes the current resident memory
@@ -25,14 +26,25 @@ public record ProcessFigures(long cpuNs, long residentBytes, long writtenBytes) 
         long exactNs = ProcessHandle.current()
                 .info()
                 .totalCpuDuration()
-                .map(java.time.Duration::toNanos)
+                .map(Duration::toNanos)
                 .orElse(now.cpuNs());
         return new ProcessFigures(Math.max(exactNs, now.cpuNs()), now.residentBytes(), now.writtenBytes());
     }
 
     /** Returns the usage of another process. */
     public static ProcessFigures of(long pid) {
-        Path process = Path.of("/proc", String.valueOf(pid));
+        return of(pid, Path.of("/proc"));
+    }
+
+    static ProcessFigures of(long pid, Path proc) {
+        if (!Files.isDirectory(proc)) {
+            long cpuNs = ProcessHandle.of(pid)
+                    .flatMap(process -> process.info().totalCpuDuration())
+                    .map(Duration::toNanos)
+                    .orElse(0L);
+            return new ProcessFigures(cpuNs, ResidentMemory.bytesOf(pid), 0);
+        }
+        Path process = proc.resolve(String.valueOf(pid));
         return new ProcessFigures(
                 cpuNs(read(process.resolve("stat"))),
                 field(read(process.resolve("status")), "VmRSS:") * 1024,

@@ -1,9 +1,7 @@
 package io.splashdam.shell.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
@@ -24,11 +22,28 @@ class ProcessFiguresTest {
 
     @Test
     void thisProcessHasUsedCpuAndMemory() {
-        assumeTrue(Files.exists(Path.of("/proc/self/stat")), "skipped: this system has no /proc");
 
         var figures = ProcessFigures.ofThisProcess();
 
         assertThat(figures.cpuNs()).isPositive();
         assertThat(figures.residentBytes()).isGreaterThan(10_000_000);
+    }
+
+    @Test
+    void aSystemWithoutProcHasFiguresToo() {
+        var figures = ProcessFigures.of(ProcessHandle.current().pid(), Path.of("no-proc"));
+
+        assertThat(figures.cpuNs()).isPositive();
+        assertThat(figures.residentBytes()).isGreaterThan(10_000_000);
+    }
+
+    @Test
+    void theMemoryIsTheLastColumnOfTasklist() {
+        String columns = "\"java.exe\",\"4711\",\"Console\",\"1\",";
+
+        assertThat(ResidentMemory.bytesIn(columns + "\"123,456 K\"\r\n")).isEqualTo(123_456 * 1024);
+        assertThat(ResidentMemory.bytesIn(columns + "\"123.456 K\"\r\n")).isEqualTo(123_456 * 1024);
+        assertThat(ResidentMemory.bytesIn("INFO: No tasks are running which match the specified criteria."))
+                .isZero();
     }
 }

@@ -9,7 +9,6 @@ import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.pipeline.connector.SourceConnector;
-import java.io.File;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -64,8 +63,8 @@ public record DataFileOptions(
                 hasHivePartitioning && hasFields() ? names.subList(0, names.size() - 1) : List.of());
     }
 
-    private static List<String> namesIn(String path) {
-        return List.of(path.replace(File.separatorChar, '/').split("/", -1));
+    private List<String> namesIn(String name) {
+        return List.of(name.replace(path.getFileSystem().getSeparator(), "/").split("/", -1));
     }
 
     private boolean hasFields() {

@@ -2,9 +2,9 @@ package io.splashdam.connect.internal.file.data;
 
 import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.internal.file.read.TextFile;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -13,14 +13,11 @@ import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Finds the paths that the path and the glob of {@link DataFileOptions} select. Immutable. */
 public final class FileSelection {
-    private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
-
     /** Spark and Hadoop write their files into a folder with this name, and delete it when the job has ended. */
     private static final String JOB_FOLDER = "_temporary";
 
@@ -40,23 +37,14 @@ public final class FileSelection {
     public FileSelection(DataFileOptions files) {
         String glob = Objects.requireNonNullElse(files.glob(), "*");
         this.files = files;
-        this.matcher = matcher(glob);
+        this.matcher = matcher(glob, files.path().getFileSystem());
         this.selectsUnderscores = glob.startsWith("_") || glob.contains("/_");
         this.maxDepth = glob.contains("**") ? Location.ANY_DEPTH : glob.split("/", -1).length;
     }
 
-    /** Returns the index of the first name that has a wildcard, or -1 if there is none. */
-    public static int globStart(String pattern) {
-        Matcher wildcard = WILDCARD.matcher(pattern);
-        if (!wildcard.find()) {
-            return -1;
-        }
-        return pattern.replace(File.separatorChar, '/').lastIndexOf('/', wildcard.start()) + 1;
-    }
-
     public static void checkGlob(String glob) {
         try {
-            var _ = matcher(glob);
+            var _ = matcher(glob, FileSystems.getDefault());
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
                     "path has the invalid glob " + glob + ": " + e.getDescription() + "; expected a glob such as *.csv",
@@ -64,9 +52,9 @@ public final class FileSelection {
         }
     }
 
-    private static PathMatcher matcher(String glob) {
+    private static PathMatcher matcher(String glob, FileSystem names) {
         // As in a shell, two stars also match no directory at all. Java would require at least one.
-        return FileSystems.getDefault().getPathMatcher("glob:" + glob.replace("**/", "{**/,}"));
+        return names.getPathMatcher("glob:" + glob.replace("**/", "{**/,}"));
     }
 
     /** Fails if nothing is selected, unless a service can wait for the files of a glob or a directory. An inbox may be empty. */
@@ -132,11 +120,12 @@ public final class FileSelection {
     }
 
     private boolean matches(String relative) {
+        FileSystem names = files.path().getFileSystem();
         try {
-            return matcher.matches(Path.of(relative));
+            return matcher.matches(names.getPath(relative));
         } catch (InvalidPathException e) {
             // In a container without a locale, a path cannot have other characters than those of ASCII.
-            return matcher.matches(Path.of(relative.replaceAll("[^ -~]", "_")));
+            return matcher.matches(names.getPath(relative.replaceAll("[^ -~]", "_")));
         }
     }
 

@@ -1,10 +1,12 @@
 package io.splashdam.connect.internal.file.log;
 
+import io.splashdam.connect.internal.file.read.PathAndGlob;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -75,8 +77,7 @@ final class RotatedLogFiles {
             searchAround(base);
         }
         for (String glob : globs) {
-            String pattern = RotatedNames.withStagesOfCompression(glob).replaceFirst("^/+", "");
-            expand(glob.startsWith("/") ? path.getRoot() : path.getParent(), List.of(pattern.split("/+", -1)));
+            expand(glob);
         }
         List<LogFile> rotated = rotated();
         return new LogListing(active, rotated, renamed(positions), latest);
@@ -109,6 +110,18 @@ final class RotatedLogFiles {
                     hasRotatedFiles && names.matches(entry.getFileName().toString());
             (isRotated ? rotatedPaths : otherPaths).add(entry);
         }
+    }
+
+    private void expand(String glob) throws IOException {
+        FileSystem disk = path.getFileSystem();
+        Path root = PathAndGlob.parse(glob, disk).path().getRoot();
+        String below = glob.replace(disk.getSeparator(), "/")
+                .substring(
+                        root == null
+                                ? 0
+                                : Math.min(glob.length(), root.toString().length()));
+        String pattern = RotatedNames.withStagesOfCompression(below).replaceFirst("^/+", "");
+        expand(root == null ? path.getParent() : path.resolve(root), List.of(pattern.split("/+", -1)));
     }
 
     private void expand(@Nullable Path directory, List<String> pattern) throws IOException {

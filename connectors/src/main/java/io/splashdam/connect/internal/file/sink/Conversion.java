@@ -21,6 +21,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,12 +111,14 @@ final class Conversion {
             try (OutputStream out = Files.newOutputStream(file)) {
                 write(folder, out);
             }
-            force(file);
+            try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                written.force(true);
+            }
         }
     }
 
-    private static void force(Path path) throws IOException {
-        new DiskLocation(path).force();
+    private static void force(Path directory) throws IOException {
+        new DiskLocation(directory).force();
     }
 
     private Map<String, List<Run>> index(long validBytes) throws IOException {

@@ -21,7 +21,6 @@ import io.splashdam.broker.storage.DiskLocation;
 import io.splashdam.broker.supervision.Progress;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,9 +160,8 @@ final class BackupSession {
 
     byte[] read(String path, long position) throws IOException {
         byte[] bytes = new byte[(int) Math.min(MAX_READ_BYTES, listed(path).bytes() - position)];
-        try (var file = new RandomAccessFile(folder.resolve(path).toFile(), "r")) {
-            file.seek(position);
-            file.readFully(bytes);
+        try {
+            new DiskLocation(folder.resolve(path)).readFully(position, bytes, bytes.length);
             return bytes;
         } catch (EOFException e) {
             throw new IOException(path + " has been truncated", e);

@@ -32,15 +32,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -181,6 +184,26 @@ public final class LogDirectory implements AutoCloseable {
         return disk;
     }
 
+    /** Returns whether the file system takes {@code orders} and {@code Orders} for one name, as is usual on macOS and Windows. */
+    public boolean ignoresCase() {
+        return disk.exists(LogFiles.LOGS.toUpperCase(Locale.ROOT));
+    }
+
+    /** Fails if two logs would have the same directory, before one of them is taken for a leftover and set aside. */
+    private void requireOwnDirectories(Stream<TopicIdPartition> ids) throws IOException {
+        if (!ignoresCase()) {
+            return;
+        }
+        Map<String, String> topics = new HashMap<>();
+        for (TopicIdPartition id : ids.toList()) {
+            String other = topics.putIfAbsent(id.directoryName().toLowerCase(Locale.ROOT), id.topic());
+            if (other != null && !other.equals(id.topic())) {
+                throw new DirectoryUnusableException("data=" + disk + " cannot hold both topics '" + other + "' and '"
+                        + id.topic() + "', because its file system ignores case: use a volume that does not");
+            }
+        }
+    }
+
     /** Returns the free space that records and other growing files must leave on the disk. */
     public long keptBytes() {
         return config.isReplicated() ? Headroom.of(disk, config).keptBytes() : 0;
@@ -214,6 +237,7 @@ public final class LogDirectory implements AutoCloseable {
         if (isRecovered) {
             throw new IllegalStateException("Expected one recovery of " + disk + ", but it has been recovered");
         }
+        requireOwnDirectories(expected.keySet().stream());
         Recovery recovery = new Recovery(
                 services,
                 durabilitySteps,
@@ -259,6 +283,7 @@ public final class LogDirectory implements AutoCloseable {
     /** Creates empty logs. Returns when their directories are on the disk. If this fails, none of them remains. */
     public synchronized List<PartitionLog> create(List<TopicIdPartition> ids, LogConfig logConfig) throws IOException {
         requireRecovered();
+        requireOwnDirectories(Stream.concat(logs.values().stream().map(PartitionLog::id), ids.stream()));
         for (TopicIdPartition id : ids) {
             if (logs.containsKey(CheckpointEntry.Key.of(id))) {
                 throw new IllegalStateException("Expected " + id + " to be new, but there is a log of it");

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.disk;
 
+import io.splashdam.broker.storage.DiskLocation;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -142,9 +143,11 @@ public final class FileDisk implements Disk {
 
     @Override
     public void forceDirectory(String path) throws IOException {
-        try (FileChannel directory = spare.open(() -> FileChannel.open(at(path), StandardOpenOption.READ))) {
-            directory.force(true);
-        }
+        var directory = new DiskLocation(at(path));
+        spare.open(() -> {
+            directory.force();
+            return directory;
+        });
         spare.keep();
     }
 

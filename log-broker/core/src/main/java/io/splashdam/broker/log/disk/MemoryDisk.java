@@ -1,7 +1,7 @@
 package io.splashdam.broker.log.disk;
 
+import io.splashdam.broker.storage.DiskLocation;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -187,10 +187,7 @@ public final class MemoryDisk implements Disk {
             long position = (long) index * PAGE_BYTES;
             long bytes = Math.min(PAGE_BYTES, originBytes - position);
             if (origin != null && bytes > 0) {
-                try (var file = new RandomAccessFile(origin.toFile(), "r")) {
-                    file.seek(position);
-                    file.readFully(page, 0, (int) bytes);
-                }
+                new DiskLocation(origin).readFully(position, page, (int) bytes);
             }
             return page;
         }

@@ -1,5 +1,6 @@
 package io.splashdam.broker.log.disk;
 
+import io.splashdam.broker.storage.DiskLocation;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -18,8 +19,8 @@ final class SpareHandle {
     private @Nullable FileChannel spare;
 
     /** Opens a file. */
-    interface Opening {
-        FileChannel open() throws IOException;
+    interface Opening<T> {
+        T open() throws IOException;
     }
 
     /** @param directory a directory that can be opened to reserve a descriptor */
@@ -31,7 +32,7 @@ final class SpareHandle {
      * Opens a file, with the reserved descriptor if there is no other. Call {@link #keep} when the file has been
      * closed.
      */
-    FileChannel open(Opening opening) throws IOException {
+    <T> T open(Opening<T> opening) throws IOException {
         keep();
         try {
             return opening.open();
@@ -55,7 +56,7 @@ final class SpareHandle {
 
     /** Reserves a descriptor again, if one is available. */
     synchronized void keep() {
-        if (spare == null) {
+        if (spare == null && new DiskLocation(directory).canOpenDirectories()) {
             try {
                 spare = FileChannel.open(directory, StandardOpenOption.READ);
             } catch (IOException none) {
