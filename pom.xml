@@ -205,10 +205,11 @@
     <source.plugin.version>3.5.0</source.plugin.version>
 
     <!-- Flags for every JVM that runs our tests: no warnings about libraries that use native code or Unsafe, small memory. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.pool.args} -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} -Dsoak.percent=${soak.percent} ${module.test.args}</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.pool.args} ${test.system.args} -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} -Dsoak.percent=${soak.percent} ${module.test.args}</test.jvm.args>
     <!-- Tests block threads of the common pool, which would have only one on two cores. -->
     <test.pool.args>-Djava.util.concurrent.ForkJoinPool.common.parallelism=16</test.pool.args>
     <module.test.args/>
+    <test.system.args/>
     <!-- Only rules about supertypes need more than the names of other classes. Reading them takes seconds. -->
     <archunit.reads.libraries>false</archunit.reads.libraries>
     <!-- Short tests end before the second compiler and a concurrent collector pay off. The profile soak uses both. -->
@@ -647,6 +648,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Tests expect lines that end with LF. Only an argument file can pass that character to a JVM. -->
+      <id>windows</id>
+      <activation><os><family>windows</family></os></activation>
+      <properties><test.system.args>"@${maven.multiModuleProjectDirectory}/.mvn/windows-tests.args"</test.system.args></properties>
     </profile>
     <profile>
       <id>soak</id>

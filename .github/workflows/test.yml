@@ -51,3 +51,37 @@ jobs:
         with:
           name: reports
           path: '**/target/*-reports'
+
+  laptop:
+    name: ${{ matrix.system }}
+    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - name: The launcher, with the bash and the tools of the system
+        if: runner.os == 'macOS'
+        run: PATH=/usr/bin:/bin bin/splashdam demo
+      - if: runner.os == 'macOS'
+        run: ./mvnw test
+      - name: The launcher
+        if: runner.os == 'Windows'
+        shell: cmd
+        run: bin\splashdam.cmd demo
+      - if: runner.os == 'Windows'
+        shell: cmd
+        run: .\mvnw.cmd test
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.system }}
+          path: '**/target/*-reports'

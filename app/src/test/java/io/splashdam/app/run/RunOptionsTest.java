@@ -1,5 +1,6 @@
 package io.splashdam.app.run;
 
+import java.io.File;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,7 +30,7 @@ class RunOptionsTest {
                 "--app",
                 "org.example.Pages",
                 "--classpath",
-                "a.jar:b.jar",
+                "a.jar" + File.pathSeparator + "b.jar",
                 "--bootstrap",
                 "host:9092",
                 "--set",
@@ -59,7 +60,7 @@ class RunOptionsTest {
         assertThat(options.embedded()).isEqualTo(Path.of("d"));
         assertThat(options.connectors()).isEqualTo(Map.of("source.in.type", "log", "sink.out.topics", "t"));
         assertThat(options.shared())
-                .isEqualTo(Map.of("application.id", "pages", "commit.interval.ms", "9", "state.dir", "d/streams"));
+                .isEqualTo(Map.of("application.id", "pages", "commit.interval.ms", "9", "state.dir", Path.of("d/streams").toString()));
         assertThat(parse(file).bootstrap()).isEqualTo("there:9092");
     }
 

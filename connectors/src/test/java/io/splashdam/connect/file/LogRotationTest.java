@@ -1,5 +1,7 @@
 package io.splashdam.connect.file;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -407,6 +409,7 @@ class LogRotationTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege.")
     void aSymbolicLinkThatLeadsToAnotherFileIsFollowed() throws IOException {
         Path pod = Files.createDirectories(temp.resolve("pods/web"));
         write(pod.resolve("0.log"), "A1");
@@ -423,6 +426,7 @@ class LogRotationTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege.")
     void aLinkedDirectoryThatIsSwitchedIsFollowed() throws IOException {
         Path first = Files.createDirectories(temp.resolve("releases/1"));
         Path second = Files.createDirectories(temp.resolve("releases/2"));

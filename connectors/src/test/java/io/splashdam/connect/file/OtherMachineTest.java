@@ -1,5 +1,7 @@
 package io.splashdam.connect.file;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks a source that continues with another copy of its files (ADR 245). The link {@code data} leads to the disk of one machine. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege.")
 class OtherMachineTest extends DataFilesFixture {
     private static final String TWO_SHOPS = "id,city\n1,Oslo\n2,Rome\n";
     private static final String ONE_SHOP = "id,city\n1,Kiel\n";

@@ -1,5 +1,8 @@
 package io.splashdam.connect.file;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import io.splashdam.broker.storage.Schemes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,7 +18,7 @@ class SchemesTest {
     void aBucketNeedsItsModule() {
         String remedy = "s3://bucket/x requires the dependency io.splashdam:splashdam-s3";
 
-        assertThatThrownBy(() -> FileSink.into(Path.of("s3://bucket/x"))).hasMessage("directory=" + remedy);
+        assertThatThrownBy(() -> FileSink.into("s3://bucket/x")).hasMessage("directory=" + remedy);
         assertThatThrownBy(() -> DataFiles.feed("s3://bucket/x/*.csv")).hasMessage("path=" + remedy);
         assertThatThrownBy(() -> DataFiles.feed("in").movingTo("s3://bucket/x")).hasMessage("move.to=" + remedy);
     }
@@ -26,13 +29,13 @@ class SchemesTest {
         String refusal = "the scheme " + scheme + " is not supported";
 
         assertThatThrownBy(() -> FileSink.into(scheme + "://bucket/x")).hasMessageContaining(refusal);
-        assertThatThrownBy(() -> DataFiles.mirror(Path.of(scheme + "://bucket/x")))
+        assertThatThrownBy(() -> DataFiles.mirror(Schemes.path(scheme + "://bucket/x")))
                 .hasMessageContaining(refusal);
     }
 
     @Test
     void whatNeedsADiskRefusesABucket() {
-        Path path = Path.of("s3://bucket/x");
+        Path path = Schemes.path("s3://bucket/x");
         String refusal = "cannot be s3://bucket/x: the scheme s3 is not supported here";
 
         assertThatThrownBy(() -> LogFiles.of(path)).hasMessageContaining(refusal);
@@ -41,6 +44,7 @@ class SchemesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "No path has a colon there.")
     void aUrlDoesNotBecomeADirectoryByBeingResolved() {
         assertThatThrownBy(() -> FileSink.into(Path.of("s3://bucket/x").toAbsolutePath()))
                 .hasMessageContaining("contains the URL s3://bucket/x");
@@ -48,6 +52,7 @@ class SchemesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "No path has a colon there.")
     void aColonWithinANameIsNoScheme() {
         assertThat(FileSink.into("run-12:30/out").system()).isEqualTo("files in run-12:30/out");
     }

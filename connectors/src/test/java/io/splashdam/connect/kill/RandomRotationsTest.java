@@ -1,5 +1,7 @@
 package io.splashdam.connect.kill;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.process.Soak;
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Each line must arrive once and in order. {@code -Drotations.seed=N} repeats a run, except for the inodes that the file
  * system chooses; {@code -Drotations.runs=N} sets their number.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege.")
 class RandomRotationsTest {
     private static final int RUNS = Integer.getInteger("rotations.runs", Soak.size(120, 4));
     private static final int MAX_ROTATIONS = 60;

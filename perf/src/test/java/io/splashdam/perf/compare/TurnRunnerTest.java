@@ -1,5 +1,7 @@
 package io.splashdam.perf.compare;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.perf.cluster.Workspace;
@@ -41,6 +43,7 @@ class TurnRunnerTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The paths are those of Unix.")
     void commandLinesDoNotShowLocalPaths() {
         List<String> words = List.of("/usr/bin/java", "-XX:File=/home/me/a", "-cp", "/home/me/a.jar:/b.jar", "Main");
 

@@ -1,5 +1,7 @@
 package io.splashdam.app.distribution;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the launcher with a {@code java} that prints its arguments, because a real class archive takes long to create. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The launcher needs bash.")
 class JavaOptionsIT {
     @TempDir
     private Path root;

@@ -1,5 +1,7 @@
 package io.splashdam.broker.config;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -75,6 +77,7 @@ class ConfigProvidersTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The paths are those of a container.")
     void variablesOfKafkasImageNameTheFilesOfStoresAndPasswords() {
         BrokerConfig config = new BrokerConfigSources()
                 .environment(Map.of(

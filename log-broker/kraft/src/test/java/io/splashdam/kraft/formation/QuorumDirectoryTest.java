@@ -1,5 +1,7 @@
 package io.splashdam.kraft.formation;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows runs no cluster.")
 class QuorumDirectoryTest {
     private static final NodeIdentity MEMBER = FormationTest.member(1, "a");
     private static final LogDirectoryConfig LOGS = new LogDirectoryConfig(1, 4 << 20);

@@ -1,5 +1,7 @@
 package io.splashdam.kraft.raft;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetSocketAddress;
@@ -42,6 +44,7 @@ import org.apache.kafka.server.util.KafkaScheduler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows runs no cluster.")
 class LeaderWatchTest {
     private static final ListenerName LISTENER = new ListenerName("CONTROLLER");
 

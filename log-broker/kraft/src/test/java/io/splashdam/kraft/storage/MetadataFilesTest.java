@@ -1,5 +1,7 @@
 package io.splashdam.kraft.storage;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damages the files that Kafka's log has written. Its epochs are 1, 3 and 6, and the second has only one batch. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows runs no cluster.")
 class MetadataFilesTest {
     private static final String SEGMENT = "00000000000000000000.log";
     private static final OffsetAndEpoch END = new OffsetAndEpoch(6, 6);

@@ -1,5 +1,7 @@
 package io.splashdam.tests.cluster;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three processes share a pipeline that reads a file, repartitions its lines and adds them up exactly once. This is the
  * short form of {@link ApplicationFailoverIT} for every build.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows runs no cluster.")
 class KilledNodeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
