@@ -18,7 +18,10 @@ public final class FolderContent {
         Map<String, String> files = new TreeMap<>();
         try (Stream<Path> paths = Files.walk(directory)) {
             for (Path path : paths.filter(Files::isRegularFile).toList()) {
-                String name = directory.relativize(path).toString().replace(path.getFileSystem().getSeparator(), "/");
+                String name = directory
+                        .relativize(path)
+                        .toString()
+                        .replace(path.getFileSystem().getSeparator(), "/");
                 if (name.matches(pattern)) {
                     files.put(name, Files.readString(path));
                 }

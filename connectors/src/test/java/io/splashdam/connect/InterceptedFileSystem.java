@@ -356,7 +356,7 @@ public final class InterceptedFileSystem extends FileSystem {
 
     @Override
     public String getSeparator() {
-        throw notUsed();
+        return FileSystems.getDefault().getSeparator();
     }
 
     @Override
@@ -371,12 +371,12 @@ public final class InterceptedFileSystem extends FileSystem {
 
     @Override
     public Set<String> supportedFileAttributeViews() {
-        throw notUsed();
+        return FileSystems.getDefault().supportedFileAttributeViews();
     }
 
     @Override
     public Path getPath(String first, String... more) {
-        throw notUsed();
+        return wrap(Path.of(first, more));
     }
 
     @Override

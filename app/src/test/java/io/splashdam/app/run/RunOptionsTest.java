@@ -1,6 +1,5 @@
 package io.splashdam.app.run;
 
-import java.io.File;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ class RunOptionsTest {
                 "--set",
                 "producer.linger.ms=5",
                 "--set=security.protocol=SSL");
-        assertThat(options.classpath()).isEqualTo(List.of(Path.of("a.jar"), Path.of("b.jar")));
+        assertThat(options.classpath()).isEqualTo(List.of("a.jar", "b.jar"));
         assertThat(options.shared())
                 .containsOnlyKeys("state.dir", "application.id", "producer.linger.ms", "security.protocol")
                 .containsEntry("state.dir", "s")
@@ -60,7 +60,13 @@ class RunOptionsTest {
         assertThat(options.embedded()).isEqualTo(Path.of("d"));
         assertThat(options.connectors()).isEqualTo(Map.of("source.in.type", "log", "sink.out.topics", "t"));
         assertThat(options.shared())
-                .isEqualTo(Map.of("application.id", "pages", "commit.interval.ms", "9", "state.dir", Path.of("d/streams").toString()));
+                .isEqualTo(Map.of(
+                        "application.id",
+                        "pages",
+                        "commit.interval.ms",
+                        "9",
+                        "state.dir",
+                        Path.of("d/streams").toString()));
         assertThat(parse(file).bootstrap()).isEqualTo("there:9092");
     }
 

@@ -1,7 +1,5 @@
 package io.splashdam.connect.file;
 
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.condition.DisabledOnOs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +29,8 @@ import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each line of a log is read once and in order, whatever a rotation scheme does to its files while the source is stopped. */
@@ -526,6 +526,7 @@ class LogRotationTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Without inodes, a new file is not told from a deleted one.")
     void linesOfADeletedFileThatIsStillOpenAreRead() throws IOException {
         write("A1");
         try (Source source = TestSource.of(tail()).open(out);
@@ -799,6 +800,7 @@ class LogRotationTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Without inodes, a new file is not told from a deleted one.")
     void aShortFileThatWasCompressedBeforeItsLastLineIsNotReadAgain() throws IOException {
         write("first");
         try (Source source = TestSource.of(tail()).open(out)) {

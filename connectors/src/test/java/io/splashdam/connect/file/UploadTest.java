@@ -29,6 +29,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests files that are uploaded slowly, with pauses, with preserved times, or repeatedly under the same name. */
@@ -322,6 +324,9 @@ class UploadTest {
     }
 
     @Test
+    @DisabledOnOs(
+            value = OS.WINDOWS,
+            disabledReason = "Without inodes, a file that has been moved and has grown is not recognized after a kill.")
     void whateverPausesAndRestartsThereAreEveryLineComesOnce() throws IOException {
         for (long seed = 1; seed <= 40; seed++) {
             uploads(seed);

@@ -107,4 +107,21 @@ class WindowsFilesTest {
 
         assertThat(FolderContent.files(directory, ".*\\.csv").values()).containsExactly("cents\n5\n");
     }
+
+    @Test
+    void aFeedReadsTheNextFileWithTheSameNameAndContent() throws IOException {
+        for (int i = 0; i < 3; i++) {
+            Path inbox = write("in\\a.txt", "A").getParent();
+            DataFiles feed = DataFiles.feed(inbox).movingTo(windows.getPath("done"));
+            try (Source source = TestSource.of(feed).once().open(out)) {
+                while (source.poll(out, 1 << 20)) {
+                    source.onCommitted();
+                }
+                source.onCommitted();
+            }
+        }
+
+        assertThat(out.values).containsExactly("A", "A", "A");
+        assertThat(windows.getPath("done\\a.txt.2")).exists();
+    }
 }

@@ -6,6 +6,7 @@ import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.remedy.Remedy;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -29,7 +30,7 @@ final class ApplicationClass {
      *
      * @throws PipelineException if the class does not exist or is not an application
      */
-    static Application load(String name, ClassLoader loader, List<Path> classpath) {
+    static Application load(String name, ClassLoader loader, List<String> classpath) {
         Class<?> found;
         try {
             found = Class.forName(name, true, loader);
@@ -47,7 +48,7 @@ final class ApplicationClass {
     }
 
     /** Adds jars and directories to the class path of this thread and of the threads that it starts. */
-    static ClassLoader use(List<Path> classpath) {
+    static ClassLoader use(List<String> classpath) {
         ClassLoader present = Thread.currentThread().getContextClassLoader();
         if (classpath.isEmpty() && present != null) {
             return present;
@@ -57,7 +58,7 @@ final class ApplicationClass {
         return loader;
     }
 
-    private static URL[] urls(List<Path> classpath) {
+    private static URL[] urls(List<String> classpath) {
         List<URL> urls = new ArrayList<>();
         for (Path path :
                 classpath.stream().flatMap(entry -> expanded(entry).stream()).toList()) {
@@ -74,12 +75,12 @@ final class ApplicationClass {
         return urls.toArray(URL[]::new);
     }
 
-    /** As for {@code java -cp}, a last element {@code *} stands for the jars of its directory. */
-    private static List<Path> expanded(Path entry) {
-        if (!entry.endsWith("*")) {
-            return List.of(entry);
+    /** As for {@code java -cp}, a last element {@code *} stands for the jars of its directory. Windows has no path with it. */
+    private static List<Path> expanded(String entry) {
+        if (!new File(entry).getName().equals("*")) {
+            return List.of(Path.of(entry));
         }
-        try (Stream<Path> files = Files.list(entry.resolveSibling(""))) {
+        try (Stream<Path> files = Files.list(Path.of(entry.substring(0, entry.lastIndexOf('*'))))) {
             return files.filter(file -> file.toString().matches(".*\\.(jar|JAR)"))
                     .sorted()
                     .toList();

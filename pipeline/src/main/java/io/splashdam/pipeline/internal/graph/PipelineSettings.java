@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * @param worker the keys for the worker of Kafka Connect: {@code plugins}, {@code connect} and {@code connect.*}
  */
 public record PipelineSettings(
-        List<Path> classpath,
+        List<String> classpath,
         @Nullable Path embedded,
         @Nullable String bootstrap,
         @Nullable Integer listen,
@@ -266,11 +266,10 @@ public record PipelineSettings(
         }
     }
 
-    private static List<Path> paths(String classpath) {
+    private static List<String> paths(String classpath) {
         return Pattern.compile(File.pathSeparator, Pattern.LITERAL)
                 .splitAsStream(classpath)
                 .filter(path -> !path.isEmpty())
-                .map(Path::of)
                 .toList();
     }
 

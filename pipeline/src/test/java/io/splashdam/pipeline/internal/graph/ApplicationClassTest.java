@@ -16,7 +16,7 @@ class ApplicationClassTest {
         Files.createFile(temp.resolve("notes.txt"));
         ClassLoader before = Thread.currentThread().getContextClassLoader();
 
-        try (var loader = (URLClassLoader) ApplicationClass.use(List.of(temp.resolve("*")))) {
+        try (var loader = (URLClassLoader) ApplicationClass.use(List.of(temp + "/*"))) {
             assertThat(loader.getURLs()).containsExactly(jar.toUri().toURL());
         } finally {
             Thread.currentThread().setContextClassLoader(before);

@@ -68,10 +68,10 @@ final class MovedFiles {
             }
         } else if (contains(name)) {
             // Other programs may edit or delete a moved file.
-            if (now != null && isSameFile(now, read)) {
+            if (now != null && now.inode() == read.inode() && (isUnwritten(now, read) || now.size() > read.size())) {
                 return name;
             }
-        } else if (position.state() != State.FINISHED || (now != null && now.inode() == read.inode())) {
+        } else if (position.state() != State.FINISHED || (now != null && isInPlace(now, read))) {
             return name;
         } else {
             // The process may have been killed between the move and the next commit.
@@ -96,9 +96,18 @@ final class MovedFiles {
                 && now.writtenNs() - read.writtenNs() <= TimeUnit.SECONDS.toNanos(1);
     }
 
+    /** Windows has no inodes, so a changed file there may be the next one with that name. */
+    private static boolean isInPlace(FileStamp now, FileStamp read) {
+        return now.inode() == read.inode() && (now.inode() >= 0 || isUnwritten(now, read));
+    }
+
     private static boolean isSameFile(FileStamp now, FileStamp read) {
-        boolean isUnwritten = now.size() == read.size() && now.writtenNs() == read.writtenNs();
-        return now.inode() == read.inode() && (isUnwritten || (now.inode() >= 0 && now.size() > read.size()));
+        return now.inode() == read.inode()
+                && (isUnwritten(now, read) || (now.inode() >= 0 && now.size() > read.size()));
+    }
+
+    private static boolean isUnwritten(FileStamp now, FileStamp read) {
+        return now.size() == read.size() && now.writtenNs() == read.writtenNs();
     }
 
     /** Moves a file whose records are committed, unless it has changed since they were read. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.broker.log.LogRemoval;
-import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.log.TopicIdPartition;
 import io.splashdam.broker.log.disk.MemoryDisk;
+import io.splashdam.broker.log.segment.LogSlice;
 import io.splashdam.broker.simulation.WindowsDisk;
 import java.io.IOException;
 import java.util.UUID;
