@@ -5,6 +5,7 @@ import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.config.setting.ConfigProblems;
 import io.splashdam.broker.config.setting.ConfigProviders;
 import io.splashdam.broker.config.setting.Settings;
+import io.splashdam.broker.storage.Schemes;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
@@ -203,7 +204,7 @@ public final class BrokerConfigSources {
             // The problems are reported when all settings are validated.
             Map<String, String> resolved = ConfigProviders.resolveAll(values, System.getenv(), new ConfigProblems());
             String data = BrokerConfig.dataDirectory(new Settings(resolved));
-            return data == null ? byDefault : Path.of(data.strip());
+            return data == null ? byDefault : Schemes.path(data.strip());
         };
         return this;
     }
