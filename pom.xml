@@ -163,6 +163,7 @@
     <assertj.version>3.27.7</assertj.version>
     <asm.version>9.11.1</asm.version>
     <awaitility.version>4.4.1</awaitility.version>
+    <jimfs.version>1.3.2</jimfs.version>
     <archunit.version>1.5.1</archunit.version>
     <!-- The next six are those of Spring Boot 4.1, which tests us with older Kafka clients. tests/frameworks/cloud-stream has 4.2. -->
     <spring.kafka.version>4.1.3</spring.kafka.version>
@@ -204,10 +205,11 @@
     <source.plugin.version>3.5.0</source.plugin.version>
 
     <!-- Flags for every JVM that runs our tests: no warnings about libraries that use native code or Unsafe, small memory. -->
-    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.pool.args} -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} -Dsoak.percent=${soak.percent} ${module.test.args}</test.jvm.args>
+    <test.jvm.args>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ${test.pool.args} ${test.system.args} -Xmx1g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target ${test.compiler.args} -Darchunit.resolveMissingDependenciesFromClassPath=${archunit.reads.libraries} -Dsoak.percent=${soak.percent} ${module.test.args}</test.jvm.args>
     <!-- Tests block threads of the common pool, which would have only one on two cores. -->
     <test.pool.args>-Djava.util.concurrent.ForkJoinPool.common.parallelism=16</test.pool.args>
     <module.test.args/>
+    <test.system.args/>
     <!-- Only rules about supertypes need more than the names of other classes. Reading them takes seconds. -->
     <archunit.reads.libraries>false</archunit.reads.libraries>
     <!-- Short tests end before the second compiler and a concurrent collector pay off. The profile soak uses both. -->
@@ -360,6 +362,7 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
+      <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>${jimfs.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring.kafka.version}</version></dependency>
       <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${spring.version}</version></dependency>
@@ -645,6 +648,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Tests expect lines that end with LF. Only an argument file can pass that character to a JVM. -->
+      <id>windows</id>
+      <activation><os><family>windows</family></os></activation>
+      <properties><test.system.args>"@${maven.multiModuleProjectDirectory}/.mvn/windows-tests.args"</test.system.args></properties>
     </profile>
     <profile>
       <id>soak</id>

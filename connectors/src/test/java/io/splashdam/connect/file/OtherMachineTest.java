@@ -14,10 +14,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks a source that continues with another copy of its files (ADR 245). The link {@code data} leads to the disk of one machine. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege.")
 class OtherMachineTest extends DataFilesFixture {
     private static final String TWO_SHOPS = "id,city\n1,Oslo\n2,Rome\n";
     private static final String ONE_SHOP = "id,city\n1,Kiel\n";

@@ -19,6 +19,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Each line must arrive once and in order. {@code -Drotations.seed=N} repeats a run, except for the inodes that the file
  * system chooses; {@code -Drotations.runs=N} sets their number.
  */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege.")
 class RandomRotationsTest {
     private static final int RUNS = Integer.getInteger("rotations.runs", Soak.size(120, 4));
     private static final int MAX_ROTATIONS = 60;

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege.")
 class WorkspaceTest {
     @Test
     void closeEndsProcessesAndDeletesOnlyItsOwnFiles(@TempDir Path parent) throws IOException {

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class TurnRunnerTest {
@@ -41,6 +43,7 @@ class TurnRunnerTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The paths are those of Unix.")
     void commandLinesDoNotShowLocalPaths() {
         List<String> words = List.of("/usr/bin/java", "-XX:File=/home/me/a", "-cp", "/home/me/a.jar:/b.jar", "Main");
 

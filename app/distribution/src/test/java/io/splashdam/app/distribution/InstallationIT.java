@@ -1,7 +1,6 @@
 package io.splashdam.app.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -27,6 +26,7 @@ class InstallationIT {
     @Test
     void hasTheFilesThatKafkaUsersExpect() {
         assertThat(Installation.ROOT.resolve("bin/splashdam")).isExecutable();
+        assertThat(Installation.ROOT.resolve("bin/splashdam.cmd")).content().startsWith("@echo off\r\n");
         assertThat(Installation.ROOT.resolve("config/server.properties")).isRegularFile();
         assertThat(Installation.ROOT.resolve("LICENSE")).isRegularFile();
         assertThat(Installation.ROOT.resolve("README.md")).isRegularFile();
@@ -51,7 +51,7 @@ class InstallationIT {
         root = Files.createDirectory(directory.resolve("with a space"));
         Files.createSymbolicLink(root.resolve("lib"), Installation.ROOT.resolve("lib"));
         Path bin = Files.createDirectory(root.resolve("bin"));
-        Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
+        Installation.copyLauncherTo(bin);
 
         assertThat(start("broker", "--listen", "127.0.0.1:0", "--connect", "127.0.0.1:0")
                         .waitFor())

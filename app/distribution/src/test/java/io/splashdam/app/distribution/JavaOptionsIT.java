@@ -1,7 +1,6 @@
 package io.splashdam.app.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -10,11 +9,14 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the launcher with a {@code java} that prints its arguments, because a real class archive takes long to create. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The launcher needs bash.")
 class JavaOptionsIT {
     @TempDir
     private Path root;
@@ -57,7 +59,7 @@ class JavaOptionsIT {
     private String launch(String asJava, String command, String variable, String options) throws Exception {
         Path bin = Files.createDirectory(root.resolve("bin"));
 
-        Files.copy(Installation.ROOT.resolve("bin/splashdam"), bin.resolve("splashdam"), COPY_ATTRIBUTES);
+        Installation.copyLauncherTo(bin);
         Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\n" + asJava + " \"$@\"\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
         Files.writeString(root.resolve("release"), "JAVA_VERSION=\"25\"\n");

@@ -10,7 +10,6 @@ import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.internal.graph.ConnectorProperties;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -59,7 +58,7 @@ final class SinkTypes {
     }
 
     private static FileSink file(ConnectorProperties properties) {
-        FileSink sink = FileSink.into(Path.of(properties.required("directory")))
+        FileSink sink = FileSink.into(properties.required("directory"))
                 .as(choice(properties, "format", FileSink.Format.TEXT))
                 .withFolders(
                         choice(properties, "folders", FileSink.Folders.NONE),

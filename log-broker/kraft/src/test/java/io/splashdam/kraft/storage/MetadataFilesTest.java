@@ -41,9 +41,12 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damages the files that Kafka's log has written. Its epochs are 1, 3 and 6, and the second has only one batch. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows runs no cluster.")
 class MetadataFilesTest {
     private static final String SEGMENT = "00000000000000000000.log";
     private static final OffsetAndEpoch END = new OffsetAndEpoch(6, 6);
