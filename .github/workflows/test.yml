@@ -36,6 +36,9 @@ jobs:
       LANG: C.UTF-8
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The soak of upgrades builds an earlier release.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -2,8 +2,8 @@ package io.splashdam.app.secure;
 
 import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.controller.NewUsers;
-import io.splashdam.broker.storage.PrivateDirectory;
 import io.splashdam.broker.storage.DiskLocation;
+import io.splashdam.broker.storage.PrivateDirectory;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.splashdam.broker.log.disk;
 
-import io.splashdam.broker.storage.PrivateDirectory;
 import io.splashdam.broker.storage.DiskLocation;
+import io.splashdam.broker.storage.PrivateDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
