@@ -138,6 +138,11 @@ public final class PipelineMigration {
                 new SkipLog(logClient, records), sources.withOtherFingerprints(), sources.withAcceptedEdits()));
         general.putAll(FormerReturns.records(read(new StoredApplication(logClient, id).stateTopic())));
         general.putAll(FormerInputs.records(request));
+        // A backup from before the migration has this topic too. It gets the same id, and still owns the targets.
+        String logId = logClient.topicId(formerTopics().getFirst());
+        if (!logId.isEmpty()) {
+            general.put("log-id/" + logId, Json.of(Map.of("timeMs", System.currentTimeMillis())));
+        }
 
         records.create();
         Map<String, String> batch = new HashMap<>();

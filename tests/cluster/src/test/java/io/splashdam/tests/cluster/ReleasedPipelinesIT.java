@@ -51,6 +51,23 @@ class ReleasedPipelinesIT {
     }
 
     @ParameterizedTest
+    @MethodSource("firstPipelines")
+    void backupFromBeforeTheUpgradeStillOwnsItsTable(Path archive) throws Exception {
+        var program = ReleasedProgram.unpack(archive, directory, "Revenue");
+        Path data = directory.resolve("revenue-data");
+        ReleasedNode.run("backup", "--data", data, directory.resolve("backup"));
+        program.run("run");
+        Files.move(data, directory.resolve("lost"));
+        ReleasedNode.run("restore", directory.resolve("backup"), "--data", data);
+        program.append("orders.csv", "s3,2020-03-02T22:55:00Z,870");
+
+        program.run("run");
+
+        assertThat(program.query("revenue.db", "SELECT cents FROM revenue"))
+                .containsExactlyInAnyOrder("500", "2870", "300");
+    }
+
+    @ParameterizedTest
     @MethodSource("stores")
     void killedServiceContinuesAndFollowsLaterEdits(Path archive) throws Exception {
         var program = ReleasedProgram.unpack(archive, directory, "Store");
