@@ -2,6 +2,7 @@ package io.splashdam.console.errors;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.migration.RenamedHeaders;
 import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.broker.record.RowBlock;
@@ -70,7 +71,9 @@ final class TopicReplay extends Replay {
 
     private boolean isReplaced(Letter letter, NewRecord dead) {
         if (dead.key() == null
-                || dead.headers().stream().noneMatch(header -> header.key().equals(Failure.UPSERT))) {
+                || dead.headers().stream()
+                        .map(header -> RenamedHeaders.presentName(header.key()))
+                        .noneMatch(Failure.UPSERT::equals)) {
             return false;
         }
         int partition = letter.originalPartition();

@@ -100,6 +100,27 @@ class OtherWritersIT {
     }
 
     @Test
+    void aLetterWithTheEarlierNameOfTheUpsertHeaderOverwritesNoRow() {
+        Records.append(node, "orders", 0, "k", "newer");
+        Records.append(
+                node,
+                "dead",
+                0,
+                "k",
+                "{}",
+                "__connect.errors.topic=orders",
+                "__connect.errors.partition=0",
+                "__connect.errors.offset=0",
+                "__connect.errors.replaces.row=true");
+
+        JsonNode result =
+                api.post("errors/dead/replay", ErrorsIT.select(api, 1)).json();
+
+        assertThat(result.get("refused").toString()).contains("A later record with the same key exists");
+        assertThat(Records.read(node, "orders", 0)).hasSize(2).last().asString().startsWith("k=newer");
+    }
+
+    @Test
     @Tag("soak")
     void kafkaStreams(@TempDir Path directory) {
         var builder = new StreamsBuilder();
