@@ -37,7 +37,8 @@ class SecretsInAddressesIT {
     void aFailingHttpSinkNamesOnlyItsServer(int status) throws IOException {
         HttpServer chat = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         chat.createContext("/", exchange -> {
-            byte[] body = ("Cannot POST " + exchange.getRequestURI()).getBytes(UTF_8);
+            String uri = exchange.getRequestURI().toString();
+            byte[] body = ("Cannot POST " + uri + " or " + uri.replace("/", "\\/")).getBytes(UTF_8);
             exchange.getResponseHeaders().set("Location", "https://chat.example" + exchange.getRequestURI());
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);

@@ -23,7 +23,10 @@ public record HttpSinkOptions(
         String hideUrl(String text) {
             String hidden = text;
             for (String part : Arrays.asList(url.getRawQuery(), url.getQuery(), url.getRawPath(), url.getPath())) {
-                hidden = part == null || part.length() < 2 ? hidden : hidden.replace(part, Secret.HIDDEN);
+                if (part != null && part.length() > 1) {
+                    // JSON may have a backslash before each slash.
+                    hidden = hidden.replace(part, Secret.HIDDEN).replace(part.replace("/", "\\/"), Secret.HIDDEN);
+                }
             }
             return hidden;
         }
