@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
@@ -88,7 +89,7 @@ class FormerOffsetsTest extends DataFilesFixture {
                 new FormerOffsets().migrate(files, former, hasWholeHistory).orElseThrow();
         out.offsets.clear();
         out.offsets.putAll(migrated.offsets());
-        var adopted = new AdoptedRecords("", List.of(1L), Map.of(), migrated.writer(), "");
+        var adopted = new AdoptedRecords("", List.of(1L), Map.of(), migrated.writer(), "", Set.of());
         out.records.replaceAll(record -> adopted.marked(record, 0));
     }
 

@@ -33,13 +33,14 @@ record FormerProvenance(Map<String, String> entries) {
     private static final Pattern BETWEEN_OPERATORS =
             Pattern.compile("the input of (\\S+)( .*) \\(checksum (\\p{XDigit}{1,8})\\)", Pattern.DOTALL);
 
-    /** Returns true if a topic has had records of an unknown writer. */
-    boolean isShared(String topic) {
+    /** Returns the number of parts, also of removed ones, that have a topic in their list {@code writes} or {@code shared}. */
+    long count(String list, String topic) {
         return entries.entrySet().stream()
                 .filter(entry ->
                         !entry.getKey().startsWith(REPLACE) && !entry.getKey().startsWith(SKIP))
-                .flatMap(entry -> Json.parse(entry.getValue()).path("shared").valueStream())
-                .anyMatch(each -> each.asText().equals(topic));
+                .flatMap(entry -> Json.parse(entry.getValue()).path(list).valueStream())
+                .filter(each -> each.asText().equals(topic))
+                .count();
     }
 
     /**

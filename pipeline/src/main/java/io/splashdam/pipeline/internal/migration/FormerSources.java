@@ -6,14 +6,11 @@ import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.migration.SourceMigration.Migrated;
 import io.splashdam.pipeline.internal.reset.Request;
-import io.splashdam.pipeline.internal.task.AdoptedRecords;
 import io.splashdam.pipeline.internal.task.TopicHistory;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,13 +57,13 @@ final class FormerSources {
                 .isOnChange();
         entries.forEach(this::convert);
 
-        Map<String, List<Migrated>> byTopic = new HashMap<>();
+        Map<String, Map<String, Migrated>> byTopic = new HashMap<>();
         for (ConnectorDefinition connector : request.graph().connectors()) {
             migrate(connector)
-                    .ifPresent(migrated -> byTopic.computeIfAbsent(connector.topic(), any -> new ArrayList<>())
-                            .add(migrated));
+                    .ifPresent(migrated -> byTopic.computeIfAbsent(connector.topic(), any -> new HashMap<>())
+                            .put(connector.name(), migrated));
         }
-        byTopic.forEach((topic, sources) -> adopt(topic, sources, provenance.isShared(topic)));
+        byTopic.forEach((topic, sources) -> adopt(topic, sources, provenance));
         offsetsBySource.forEach((source, offsets) -> offsets.forEach(
                 (partition, at) -> progress.put("offset/" + source + "/" + partition, Json.of(Map.of("at", at)))));
     }
@@ -138,27 +135,12 @@ final class FormerSources {
                         .allMatch(number -> logClient.beginningOffset(new TopicPartition(topic, number)) == 0);
     }
 
-    /** Format 2 has taken the records of a topic for those of its sources, unless it had found others at its first start. */
-    private void adopt(String topic, List<Migrated> sources, boolean isShared) {
-        if (logClient.partitionCount(topic) < 0) {
-            return;
+    private void adopt(String topic, Map<String, Migrated> sources, FormerProvenance provenance) {
+        if (logClient.partitionCount(topic) > 0) {
+            long writerCount = Math.max(sources.size(), provenance.count("writes", topic));
+            var adoption = new Adoption(request, topic, sources, writerCount, provenance.count("shared", topic) > 0);
+            general.put("adopted/" + topic, Json.of(adoption.records()));
         }
-        List<Migrated> ofFiles =
-                sources.stream().filter(each -> !each.files().isEmpty()).toList();
-        Map<String, String> writersByFile = new HashMap<>();
-        if (ofFiles.size() > 1) {
-            ofFiles.forEach(source ->
-                    source.files().forEach(file -> writersByFile.merge(file, source.writer(), (one, other) -> "")));
-        }
-        boolean isOnlyWriter = request.graph().writersOf(topic).size() == 1;
-        Migrated first = sources.getFirst();
-        var adopted = new AdoptedRecords(
-                logClient.topicId(topic),
-                request.cluster().ends(topic),
-                writersByFile,
-                ofFiles.size() == 1 ? ofFiles.getFirst().writer() : "",
-                isOnlyWriter && !isShared && first.hasRecordsWithoutLine() ? first.writer() : "");
-        general.put("adopted/" + topic, Json.of(adopted));
     }
 
     /** Returns the records of the partition for the progress of connectors. */

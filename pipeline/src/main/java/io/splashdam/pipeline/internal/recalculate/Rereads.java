@@ -27,6 +27,10 @@ final class Rereads {
         this.review = review;
         for (Part source : sources) {
             review.input(source).orElseThrow().obstacles().forEach(text -> addObstacle(source.toString(), text, true));
+            review.topicOf(source)
+                    .adopted()
+                    .obstacle(source.id(), review.topicOf(source).name())
+                    .ifPresent(text -> addObstacle(source.toString(), text, true));
             try {
                 OriginComparison comparison = review.comparison(source);
                 comparisons.put(source, comparison);

@@ -57,6 +57,10 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
         return new PipelineRecords(cluster.logClient(), pipelineId);
     }
 
+    public AdoptedRecords adopted() {
+        return AdoptedRecords.of(cluster.logClient(), records(), name);
+    }
+
     /** Reads the whole history. Of an interrupted rewrite, it reads only the records with which that has begun, each of them once. */
     void readHistory(RecordReceiver receiver) {
         RewriteProgress progress = progress().orElse(null);
@@ -101,7 +105,7 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
 
     /** Reads each partition between two offsets. A missing start stands for the beginning. */
     void read(List<Long> from, List<Long> ends, RecordReceiver receiver) {
-        AdoptedRecords adopted = AdoptedRecords.of(cluster.logClient(), records(), name);
+        AdoptedRecords adopted = adopted();
         new TopicScan(cluster.logClient(), name)
                 .read(
                         partition -> partition < from.size() ? from.get(partition) : 0,

@@ -9,11 +9,14 @@ import io.splashdam.pipeline.internal.metadata.MovedOffsets;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
 import io.splashdam.pipeline.internal.metadata.RestoredTopic;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.header.Header;
@@ -25,20 +28,22 @@ import org.jspecify.annotations.Nullable;
  * history gets these records with the marks that they would have. It is stored as JSON, so the names are part of the format. Immutable.
  *
  * @param ends the offset after the last of these records in each partition
- * @param writersByFile the ids of the writers by the names of their files, if several sources read files
+ * @param writersByFile the ids of the writers by the names of their files, if the topic has several writers
  * @param writerOfLines the id of the writer of the other lines of files, or empty
- * @param writerOfOthers the id of the writer of the records without a line, or empty if they are from producers
+ * @param writerOfOthers the id of the writer of the records without a line, or empty if they may be from others
+ * @param unclearSources the names of the sources whose records cannot all be told from those of other writers
  */
 public record AdoptedRecords(
         String topicId,
         List<Long> ends,
         Map<String, String> writersByFile,
         String writerOfLines,
-        String writerOfOthers) {
+        String writerOfOthers,
+        Set<String> unclearSources) {
     /** Named by the topic. */
     private static final RecordType<AdoptedRecords> TYPE = RecordType.of("adopted", AdoptedRecords.class);
 
-    private static final AdoptedRecords NONE = new AdoptedRecords("", List.of(), Map.of(), "", "");
+    private static final AdoptedRecords NONE = new AdoptedRecords("", List.of(), Map.of(), "", "", Set.of());
 
     /** A source numbers its own readings from 1, and never gets this far. */
     private static final int FIRST_READING = 1 << 30;
@@ -90,7 +95,16 @@ public record AdoptedRecords(
         List<Long> moved = IntStream.range(0, ends.size())
                 .mapToObj(number -> offsets.of(new TopicPartition(topic, number), ends.get(number)))
                 .toList();
-        return new AdoptedRecords(topicId, moved, writersByFile, writerOfLines, writerOfOthers);
+        return new AdoptedRecords(topicId, moved, writersByFile, writerOfLines, writerOfOthers, unclearSources);
+    }
+
+    /** Says why a new reading of a source would repeat records, if it would. */
+    public Optional<String> obstacle(String source, String topic) {
+        return Optional.of("its records from before the upgrade cannot be told from those of other writers of topic "
+                        + topic
+                        + ", so they would count twice. If the sources still have all records, delete that topic, and then use "
+                        + PipelineRemedies.RECALCULATE_ALL)
+                .filter(any -> unclearSources.contains(source));
     }
 
     /** Returns a record of the topic with its mark, if it is one of the adopted records. */

@@ -2,6 +2,7 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Splashdam;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,6 +163,26 @@ class ReleasedPipelinesIT {
         assertThat(program.lines())
                 .containsExactlyInAnyOrder("parcel p1", "parcel p2", "parcel p3", "log opened", "log closed");
         return output;
+    }
+
+    @Test
+    void sourcesOfOneTopicReplaceOnlyTheirOwnRecordsOrAsk() throws Exception {
+        Path archive = ReleasedArchives.RELEASES.resolve("2a6d90b67/writers.zip");
+        var program = ReleasedProgram.unpack(archive, directory, "Writers");
+
+        program.edit("orders.csv", "order,1\n", "order,2\n");
+        program.run("recalculate", "--reread", "table");
+        assertThat(program.query("totals.db", TOTALS)).containsExactlyInAnyOrder("order 1112", "sale 11");
+
+        // Both mirrors have read a file with this name.
+        program.edit("north/sales.csv", "sale,1", "sale,2");
+        assertThat(program.run(5, "run")).contains("other writers of topic sales", "delete that topic");
+        try (Splashdam broker = Splashdam.open(directory.resolve("writers-data"))) {
+            broker.client().deleteTopic("sales");
+        }
+        program.run("recalculate", "--all");
+
+        assertThat(program.query("totals.db", TOTALS)).containsExactlyInAnyOrder("order 1112", "sale 12");
     }
 
     @ParameterizedTest

@@ -38,11 +38,15 @@ record ReleasedProgram(Path directory, String name) {
 
     /** Expects a command to succeed, and returns its output and its log. */
     String run(String... arguments) throws Exception {
+        return run(0, arguments);
+    }
+
+    String run(int expectedExitCode, String... arguments) throws Exception {
         Process process = start(List.of(), arguments);
         process.waitFor(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
         int exitCode = process.destroyForcibly().waitFor();
         String output = Files.readString(directory.resolve("run.log"));
-        assertThat(exitCode).as(output).isZero();
+        assertThat(exitCode).as(output).isEqualTo(expectedExitCode);
         return output;
     }
 
