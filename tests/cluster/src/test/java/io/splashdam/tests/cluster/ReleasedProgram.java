@@ -2,6 +2,8 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.JavaCommand;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 /** Runs a program that a release has run before, in the directory that it has left. {@code write-released-pipelines} writes these. */
 record ReleasedProgram(Path directory, String name) {
@@ -24,7 +27,7 @@ record ReleasedProgram(Path directory, String name) {
             Map.entry("FileTail.of(", "LogFiles.of("),
             Map.entry(".replacing(", ".upserting("));
 
-    /** Unpacks an archive. Only a program of 2a6d90b67 is edited. */
+    /** Unpacks an archive, and compiles its program. Only a program of 2a6d90b67 is edited. */
     static ReleasedProgram unpack(Path archive, Path directory, String name) throws IOException {
         ReleasedArchives.unpack(archive, directory);
         var program = new ReleasedProgram(directory, name);
@@ -33,6 +36,10 @@ record ReleasedProgram(Path directory, String name) {
                 program.edit(name + ".java", call.getKey(), call.getValue());
             }
         }
+        String source = directory.resolve(name + ".java").toString();
+        int exitCode = ToolProvider.getSystemJavaCompiler()
+                .run(null, null, null, "-proc:none", "-cp", JavaCommand.CLASS_PATH, source);
+        assertThat(exitCode).as("the exit code of the compiler").isZero();
         return program;
     }
 
@@ -51,9 +58,9 @@ record ReleasedProgram(Path directory, String name) {
     }
 
     Process start(List<String> javaOptions, String... arguments) throws IOException {
-        List<String> command = Product.java("256m", System.getProperty("java.class.path"));
+        List<String> command = Product.java("256m", JavaCommand.CLASS_PATH + File.pathSeparator + directory);
         command.addAll(javaOptions);
-        command.addAll(List.of("-Dlogback.configurationFile=logback-application.xml", name + ".java"));
+        command.addAll(List.of("-Dlogback.configurationFile=logback-application.xml", name));
         command.addAll(List.of(arguments));
         command.addAll(List.of("--set", "broker.journal.bytes=4194304"));
         return new ProcessBuilder(command)
