@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -71,6 +72,7 @@ class ReleasedDataIT {
     @ParameterizedTest
     @MethodSource("clusters")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "The test uses several loopback addresses.")
+    @Tag("soak")
     void securedClusterKeepsItsRecordsUsersAndGroups(Path archive) throws Exception {
         ReleasedArchives.unpack(archive, directory);
 

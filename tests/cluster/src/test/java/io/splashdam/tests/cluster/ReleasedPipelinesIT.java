@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,7 @@ class ReleasedPipelinesIT {
 
     @ParameterizedTest
     @MethodSource("firstPipelines")
+    @Tag("soak")
     void backupFromBeforeTheUpgradeStillOwnsItsTable(Path archive) throws Exception {
         var program = ReleasedProgram.unpack(archive, directory, "Revenue");
         Path data = directory.resolve("revenue-data");
@@ -114,6 +116,7 @@ class ReleasedPipelinesIT {
     }
 
     @Test
+    @Tag("soak")
     void migrationSurvivesAKillInEachStep() throws Exception {
         Path archive = ReleasedArchives.RELEASES.resolve("2a6d90b67/store.zip");
         var program = ReleasedProgram.unpack(archive, directory, "Store");
@@ -166,6 +169,7 @@ class ReleasedPipelinesIT {
     }
 
     @Test
+    @Tag("soak")
     void sourcesOfOneTopicReplaceOnlyTheirOwnRecordsOrAsk() throws Exception {
         Path archive = ReleasedArchives.RELEASES.resolve("2a6d90b67/writers.zip");
         var program = ReleasedProgram.unpack(archive, directory, "Writers");
@@ -210,6 +214,7 @@ class ReleasedPipelinesIT {
     }
 
     @Test
+    @Tag("soak")
     void killedPipelineContinuesFromItsChangelogs() throws Exception {
         ReleasedPipeline.unpack(FIRST_RELEASE.resolve(ReleasedPipeline.ARCHIVE), directory);
         Files.move(directory.resolve("state"), directory.resolve("unused"));
@@ -227,6 +232,7 @@ class ReleasedPipelinesIT {
     }
 
     @Test
+    @Tag("soak")
     void savepointWithoutProvenanceIsRestored() throws Exception {
         ReleasedPipeline.unpack(FIRST_RELEASE.resolve(ReleasedShop.ARCHIVE), directory);
 
