@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.connect.internal.parse.CsvColumns;
 import io.splashdam.connect.internal.parse.Formulas;
 import io.splashdam.connect.internal.parse.Keys;
+import io.splashdam.connect.internal.parse.LineEnds;
 import io.splashdam.connect.internal.parse.StrictText;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.nio.charset.StandardCharsets;
@@ -184,12 +185,8 @@ public record CsvLines(
      */
     @Override
     public int end(byte[] bytes, int from, int to) {
-        int at = from;
-        while (at < to) {
+        for (int at = LineEnds.nextUpTo('"', bytes, from, to); at < to; at = LineEnds.nextUpTo('"', bytes, at, to)) {
             byte b = bytes[at++];
-            if (b > '"') {
-                continue;
-            }
             if (b == '\n') {
                 return at;
             }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by the task's thread; other threads call {@link #read}. Entries can be accessed in two ways.
  * {@link #get}, {@link #put} and {@link #range} use keys. Operators use slots: {@link #slot} returns the slot of a key,
  * {@link #load} reads all missing values with one lookup, and the values are then read in place. A slot is valid until
- * the next commit, or until its user calls {@link RawWindowStore#dropExpired}.
+ * the next commit.
  *
  * <pre>{@code
  * int slot = store.slot(key, 0, key.length);

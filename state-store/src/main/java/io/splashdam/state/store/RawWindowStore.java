@@ -208,18 +208,6 @@ public final class RawWindowStore extends SegmentedStore {
         return latestMs;
     }
 
-    /**
-     * Drops the expired windows from the heap, also those that have not been committed. They never reach the changelog, and cause no
-     * early commit. All slots become invalid, so the caller must be the only user of the store. Requires {@link #useWatermarks}.
-     */
-    public void dropExpired() {
-        if (!store.allowsCommittedReads()) {
-            // With this change, nothing is written to the backend before the time has been committed too.
-            storeStreamTime();
-            store.writeBack().dropBefore(storeSegments.minRetainedMs());
-        }
-    }
-
     /** Returns a time after which no window starts, or -1 if the store has never had one. */
     public long endOfLastSegmentMs() {
         long startMs = storeSegments.lastSegmentMs();

@@ -84,13 +84,6 @@ final class WriteBack {
         return retain(isNeeded, limit.maxRetainedBytes());
     }
 
-    /** Implements {@link RawWindowStore#dropExpired}. */
-    void dropBefore(long firstMs) {
-        store.load();
-        objects.writePending();
-        retain(slot -> lookup.timeMs(slot) >= firstMs || lookup.timeMs(slot) == Long.MIN_VALUE, Long.MAX_VALUE);
-    }
-
     private boolean retain(IntPredicate isNeeded, long maxLeftBytes) {
         synchronized (cache) {
             store.reader().clearSorted();

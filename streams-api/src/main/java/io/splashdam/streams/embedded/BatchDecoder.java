@@ -7,6 +7,7 @@ import io.splashdam.broker.record.RecordView;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class BatchDecoder {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
+    /** The batches that follow a larger one are not decoded ahead. */
+    static final int MAX_AHEAD_BYTES = 1 << 20;
+
     private final TopicPartition partition;
     private final SourceBatch out = new SourceBatch();
     private final BatchView view = new BatchView();
@@ -32,6 +36,7 @@ final class BatchDecoder {
     private long position;
     private long endPosition;
     private boolean hasMoved;
+    private @Nullable AheadDecoder ahead;
 
     /**
      * Creates a decoder.
@@ -41,6 +46,19 @@ final class BatchDecoder {
     BatchDecoder(TopicPartition partition, long position) {
         this.partition = partition;
         this.position = position;
+    }
+
+    /** Lets other threads help with compressed batches. */
+    void decodeAhead(AheadDecoder helper) {
+        release();
+        ahead = helper;
+    }
+
+    /** Releases the memory of the batches that were decoded ahead. They are decoded again if they are needed. */
+    void release() {
+        if (ahead != null) {
+            ahead.clear();
+        }
     }
 
     /**
@@ -56,6 +74,7 @@ final class BatchDecoder {
 
     /** Discards the batches and continues at an offset, which the next result reports. */
     void seek(long offset) {
+        release();
         setBatches(EMPTY, offset);
         position = offset;
         hasMoved = true;
@@ -75,6 +94,25 @@ final class BatchDecoder {
             return null;
         }
         hasMoved = false;
+        SourceBatch batch = ahead == null || ahead.isEmpty() ? decodeNext() : take(ahead);
+        if (isEmpty()) {
+            position = Math.max(position, endPosition);
+        }
+        batch.end(position, batch.bytes());
+        if (ahead != null && batch.bytes() <= MAX_AHEAD_BYTES) {
+            ahead.submit(batches, at, position);
+        }
+        return batch;
+    }
+
+    private SourceBatch take(AheadDecoder from) {
+        SourceBatch batch = from.take();
+        at += view.wrap(batches, at).sizeBytes();
+        position = batch.nextOffset();
+        return batch;
+    }
+
+    private SourceBatch decodeNext() {
         long bytes = 0;
         RecordBatch records = out.begin(partition, position);
         while (!isEmpty() && !records.isFull()) {
@@ -92,9 +130,6 @@ final class BatchDecoder {
             if (isCompressed && records.count() > 0) {
                 break;
             }
-        }
-        if (isEmpty()) {
-            position = Math.max(position, endPosition);
         }
         out.end(position, bytes);
         return out;
@@ -121,7 +156,11 @@ final class BatchDecoder {
             add(values, record.valuePosition() + shift, record.valueBytes());
             bytes += Math.max(0, record.keyBytes()) + Math.max(0, record.valueBytes());
             records.endRow(record.timestampMs(), (int) (record.offset() - out.baseOffset()));
-            if (record.headerCount() > 0) {
+            int lineAt = record.positionOfOnlyHeader(LineHeader.KEY);
+            int lineLength = record.endPosition() - lineAt;
+            if (lineAt >= 0 && LineHeader.isOfLaterRow(record.buffer().array(), lineAt + shift, lineLength)) {
+                records.setLastLine(lineAt + shift, lineLength);
+            } else if (record.headerCount() > 0) {
                 records.setLastHeaders(headers(record));
             }
         }

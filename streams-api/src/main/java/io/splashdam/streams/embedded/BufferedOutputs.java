@@ -172,6 +172,7 @@ final class BufferedOutputs implements Outputs {
         }
 
         void clear() {
+            compression.clear();
             for (PartitionOutput partition : partitions) {
                 partition.clear();
             }

@@ -10,6 +10,7 @@ import io.splashdam.broker.local.LocalReader;
 import io.splashdam.streams.engine.log.OutOfRangePolicy;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.serde.Codec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,10 @@ final class EmbeddedSource implements RecordSource {
     private ClusterImage image;
     private Set<TopicPartition> paused = Set.of();
     private int current;
+
+    /** Null unless batches are decoded ahead. */
+    private @Nullable Function<TopicPartition, @Nullable Codec<?>> valueCodecs;
+
     private volatile @Nullable LocalReader first;
 
     /** An assigned partition. */
@@ -75,10 +81,25 @@ final class EmbeddedSource implements RecordSource {
     }
 
     @Override
+    public void decodeAhead(Function<TopicPartition, @Nullable Codec<?>> valueCodecs) {
+        this.valueCodecs = valueCodecs;
+        inputs.forEach(this::decodeAhead);
+    }
+
+    private void decodeAhead(Input input) {
+        Function<TopicPartition, @Nullable Codec<?>> codecs = valueCodecs;
+        if (codecs != null) {
+            input.decoder.decodeAhead(
+                    new AheadDecoder(input.partition, () -> codecs.apply(input.partition), inputs::size));
+        }
+    }
+
+    @Override
     public void assign(TopicPartition partition, long offset) {
         TopicImage topic = client.cluster().topic(partition.topic());
         LocalReader reader = client.reader(partition.topic(), partition.partition(), offset);
         Input input = new Input(partition, topic == null ? UNKNOWN_ID : topic.id(), reader);
+        decodeAhead(input);
         inputs.add(input);
         byPartition.put(partition, input);
         readers.add(reader);
@@ -152,6 +173,9 @@ final class EmbeddedSource implements RecordSource {
                 SourceBatch batch = input.decoder.next();
                 if (batch != null) {
                     return batch;
+                }
+                if (input.reader.isAtEnd()) {
+                    input.decoder.release();
                 }
             }
             current = (current + 1) % inputs.size();
@@ -227,6 +251,8 @@ final class EmbeddedSource implements RecordSource {
 
     @Override
     public void close() {
+        inputs.forEach(input -> input.decoder.release());
+
         inputs.forEach(input -> input.reader.close());
         inputs.clear();
         byPartition.clear();

@@ -4,6 +4,9 @@ import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.Compression;
 import io.splashdam.broker.record.CompressionConversion;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,10 +24,47 @@ final class OutputCompression {
     /** So many batches stay uncompressed after one that has not shrunk to a half. */
     private static final int SKIPPED_BATCHES = 31;
 
+    /** So many batches may be on their way through other threads. */
+    private static final int MAX_JOBS = 4;
+
     /** Null if the writer chooses. */
     private @Nullable Compression ofTopic;
 
     private int skipped;
+
+    /** False until a batch has been worth its compression. The next batch waits for that result. */
+    private boolean hasPaid;
+
+    private final Deque<SharedJob<Built>> jobs = new ArrayDeque<>();
+
+    /** Batches whose memory is used again. */
+    private final Deque<Batch> spare = new ArrayDeque<>();
+
+    /** A builder with its memory. */
+    static final class Batch {
+        private static final int MAX_BATCH_BYTES = 128 * 1024;
+        private static final int FIRST_BYTES = 16 * 1024;
+
+        final BatchBuilder builder = new BatchBuilder(MAX_BATCH_BYTES);
+        private ByteBuffer buffer = ByteBuffer.allocate(FIRST_BYTES);
+
+        private Batch() {
+            builder.begin(buffer);
+        }
+
+        /** Removes all records. */
+        Batch begin() {
+            builder.begin(buffer);
+            return this;
+        }
+
+        private ByteBuffer build(Compression codec) {
+            buffer = builder.compression(codec).build();
+            return buffer;
+        }
+    }
+
+    private record Built(Batch batch, Compression codec, int plainBytes, Consumer<ByteBuffer> receiver) {}
 
     /** Loads the native library with the first large batch, and not at the start. */
     private static final class Preferred {
@@ -45,19 +85,83 @@ final class OutputCompression {
         ofTopic = CompressionConversion.ofTopic(compressionType);
     }
 
-    /** Completes the batch of a builder. */
-    ByteBuffer build(BatchBuilder builder) {
-        int plainBytes = builder.sizeBytes();
+    /** Returns an empty batch. */
+    Batch newBatch() {
+        return spare.isEmpty() ? new Batch() : spare.pop().begin();
+    }
+
+    /**
+     * Completes a full batch, if possible on a free core. The batches reach their receivers in their order, on the calling thread, at
+     * the latest in {@link #awaitAll}. A receiver has to copy the bytes.
+     */
+    void submit(Batch batch, Consumer<ByteBuffer> receiver) {
+        while (!jobs.isEmpty() && (jobs.size() == MAX_JOBS || jobs.element().isDone())) {
+            deliverNext();
+        }
+        Compression codec = choose(batch);
+        if (codec == Compression.NONE || !hasPaid) {
+            awaitAll();
+            deliver(build(batch, codec, receiver));
+        } else {
+            jobs.add(SharedJob.submit(() -> build(batch, codec, receiver)));
+        }
+    }
+
+    /** Passes all submitted batches to their receivers. */
+    void awaitAll() {
+        while (!jobs.isEmpty()) {
+            deliverNext();
+        }
+    }
+
+    /** Discards the submitted batches. */
+    void clear() {
+        jobs.forEach(SharedJob::cancel);
+        jobs.clear();
+    }
+
+    private void deliverNext() {
+        deliver(jobs.remove().await(jobs));
+    }
+
+    private void deliver(Built built) {
+        onBuilt(built.batch.buffer, built.codec, built.plainBytes);
+        built.receiver.accept(built.batch.buffer);
+        if (built.plainBytes <= MAX_BYTES) {
+            spare.push(built.batch);
+        }
+    }
+
+    private static Built build(Batch batch, Compression codec, Consumer<ByteBuffer> receiver) {
+        int plainBytes = batch.builder.sizeBytes();
+        batch.build(codec);
+        return new Built(batch, codec, plainBytes, receiver);
+    }
+
+    /** Completes a batch on the calling thread. The result is valid until the batch begins again. */
+    ByteBuffer build(Batch batch) {
+        Compression codec = choose(batch);
+        int plainBytes = batch.builder.sizeBytes();
+        onBuilt(batch.build(codec), codec, plainBytes);
+        return batch.buffer;
+    }
+
+    private Compression choose(Batch batch) {
+        int plainBytes = batch.builder.sizeBytes();
         if (plainBytes < MIN_BYTES || plainBytes > MAX_BYTES) {
-            return builder.compression(Compression.NONE).build();
+            return Compression.NONE;
         }
         if (skipped > 0) {
             skipped--;
-            return builder.compression(Compression.NONE).build();
+            return Compression.NONE;
         }
-        ByteBuffer batch =
-                builder.compression(ofTopic != null ? ofTopic : Preferred.CODEC).build();
-        skipped = ofTopic == null && batch.limit() > plainBytes / 2 ? SKIPPED_BATCHES : 0;
-        return batch;
+        return ofTopic != null ? ofTopic : Preferred.CODEC;
+    }
+
+    private void onBuilt(ByteBuffer batch, Compression codec, int plainBytes) {
+        if (codec != Compression.NONE) {
+            hasPaid = ofTopic != null || batch.limit() <= plainBytes / 2;
+            skipped = hasPaid ? skipped : SKIPPED_BATCHES;
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.splashdam.streams.embedded;
 
-import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
@@ -16,13 +15,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by its transaction.
  */
 final class PartitionOutput {
-    private static final int MAX_BATCH_BYTES = 128 * 1024;
-    private static final int FIRST_BYTES = 16 * 1024;
+
     private static final int MAX_KEPT_BYTES = 32 << 20;
 
     private final OutputCompression compression;
-    private final BatchBuilder builder = new BatchBuilder(MAX_BATCH_BYTES);
-    private ByteBuffer current = ByteBuffer.allocate(FIRST_BYTES);
+
+    private OutputCompression.Batch current;
     private ByteBuffer full = ByteBuffer.allocate(0);
     private final ByteSink headers = new ByteSink(64);
 
@@ -32,12 +30,12 @@ final class PartitionOutput {
 
     private long records;
 
-    /** The size of the batches in {@link #full} before compression. */
+    /** The size of the full batches before compression. */
     private long fullBytes;
 
     PartitionOutput(OutputCompression compression) {
         this.compression = compression;
-        builder.begin(current);
+        this.current = compression.newBatch();
     }
 
     boolean isEmpty() {
@@ -50,18 +48,18 @@ final class PartitionOutput {
 
     /** Returns the size before compression. */
     long bytes() {
-        return fullBytes + (builder.isEmpty() ? 0L : builder.sizeBytes());
+        return fullBytes + (current.builder.isEmpty() ? 0L : current.builder.sizeBytes());
     }
 
     void append(Row serialized) {
         Field key = serialized.key();
         Field value = serialized.value();
-        if (!builder.hasCapacityFor(key.length(), value.length())) {
+        if (!current.builder.hasCapacityFor(key.length(), value.length())) {
             finishBatch();
         }
         records++;
         encode(serialized.headers());
-        builder.append(
+        current.builder.append(
                 serialized.timestampMs(),
                 key.bytes(),
                 key.at(),
@@ -95,32 +93,36 @@ final class PartitionOutput {
     }
 
     private void finishBatch() {
-        fullBytes += builder.sizeBytes();
-        current = compression.build(builder);
-        if (full.remaining() < current.limit()) {
-            ByteBuffer larger = ByteBuffer.allocate(Math.max(2 * full.capacity(), full.position() + current.limit()));
+        fullBytes += current.builder.sizeBytes();
+        compression.submit(current, this::addFull);
+        current = compression.newBatch();
+    }
+
+    private void addFull(ByteBuffer batch) {
+        if (full.remaining() < batch.limit()) {
+            ByteBuffer larger = ByteBuffer.allocate(Math.max(2 * full.capacity(), full.position() + batch.limit()));
             full = larger.put(full.flip());
         }
-        full.put(current);
-        builder.begin(current);
+        full.put(batch);
     }
 
     /** Returns all batches in one buffer, one after the other. */
     ByteBuffer finish() {
-        if (full.position() == 0) {
-            current = compression.build(builder);
-            return current;
+        if (fullBytes == 0) {
+            return compression.build(current);
         }
-        if (!builder.isEmpty()) {
+        if (!current.builder.isEmpty()) {
             finishBatch();
         }
+        compression.awaitAll();
         return full.duplicate().flip();
     }
 
+    /** Requires that the compression holds no batch of this output. */
     void clear() {
         records = 0;
         fullBytes = 0;
         full = full.capacity() > MAX_KEPT_BYTES ? ByteBuffer.allocate(0) : full.clear();
-        builder.begin(current);
+        current.begin();
     }
 }

@@ -162,7 +162,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     public void serialize(T value, ByteSink into) {
         SerdeMeter meter = SerdeMeter.enter();
         try {
-            if (!writeFlat(value, into)) {
+            if (!writePlain(value, into)) {
                 byte[] bytes = isOfKeys ? SortingGenerator.write(writer, value) : writer.writeValueAsBytes(value);
                 into.write(bytes, 0, bytes.length);
             }
@@ -176,13 +176,13 @@ final class JsonCodec<T> implements CodecSerde<T> {
     }
 
     /** Returns false if Jackson has to write the value. Any other declared type than its class can change its JSON. */
-    private boolean writeFlat(T value, ByteSink into) {
+    private boolean writePlain(T value, ByteSink into) {
         if (quickReader == null || !(value instanceof Record)) {
             return false;
         }
-        FlatRecordWriter flat =
-                type == value.getClass() || type == Object.class ? FlatRecordWriter.of(value.getClass()) : null;
-        return flat != null && flat.write(value, into);
+        PlainRecordWriter plain =
+                type == value.getClass() || type == Object.class ? PlainRecordWriter.of(value.getClass()) : null;
+        return plain != null && plain.write(value, into);
     }
 
     @Override
@@ -197,11 +197,21 @@ final class JsonCodec<T> implements CodecSerde<T> {
 
     private T readQuickly(ObjectReader quick, byte[] bytes, int at, int length) {
         try {
-            FlatRecordReader flat = FlatRecordReader.of(type);
-            Object record = flat == null || (isOfKeys && flat.hasDoubles()) ? null : flat.read(bytes, at, length);
+            PlainRecordReader plain = PlainRecordReader.of(type);
+            Object record = plain == null || (isOfKeys && plain.hasDoubles()) ? null : plain.read(bytes, at, length);
             return record != null ? type.cast(record) : parse(quick, bytes, at, length);
         } catch (IOException | RuntimeException e) {
             return read(bytes, at, length);
+        }
+    }
+
+    @Override
+    public @Nullable T deserializeAhead(byte[] bytes, int at, int length) {
+        PlainRecordReader plain = quickReader == null || isOfKeys ? null : PlainRecordReader.of(type);
+        try {
+            return plain == null || plain.runsUserCode() ? null : type.cast(plain.read(bytes, at, length));
+        } catch (IOException | RuntimeException e) {
+            return null;
         }
     }
 
@@ -256,6 +266,17 @@ final class JsonCodec<T> implements CodecSerde<T> {
             // The operator that needs the value reports the failure.
             return List.of();
         }
+    }
+
+    @Override
+    public boolean hasFixedFields() {
+        PlainRecordReader plain = quickReader == null ? null : PlainRecordReader.of(type);
+        return plain != null && plain.isFlat();
+    }
+
+    @Override
+    public boolean writesEqualRecordsAlike() {
+        return true;
     }
 
     @Override

@@ -26,6 +26,8 @@ final class PlainJsonCursor {
 
     private static final int MAX_DIGITS_AFTER_POINT = 25;
 
+    private static final int MAX_SKIPPED_DEPTH = 16;
+
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
@@ -46,7 +48,7 @@ final class PlainJsonCursor {
         this.end = at + length;
     }
 
-    /** Skips a brace, a colon or a comma, and the spaces after it. */
+    /** Skips a brace, a bracket, a colon or a comma, and the spaces after it. */
     boolean skip(char separator) {
         if (at == end || bytes[at] != separator) {
             return false;
@@ -57,20 +59,48 @@ final class PlainJsonCursor {
         return true;
     }
 
-    /** Skips the given bytes, if they come next. */
-    boolean skip(byte[] expected) {
-        if (end - at < expected.length || !KeyBytes.areEqual(bytes, at, expected, 0, expected.length)) {
+    /** Skips the first {@code length} bytes of an array, if they come next. */
+    boolean skip(byte[] expected, int length) {
+        if (end - at < length || !KeyBytes.areEqual(bytes, at, expected, 0, length)) {
             return false;
         }
-        at += expected.length;
+        at += length;
         return true;
+    }
+
+    /** Returns true if an object or an array comes next. */
+    boolean isAtStructure() {
+        return at < end && (bytes[at] == '{' || bytes[at] == '[');
+    }
+
+    /** Skips a value of any kind. */
+    boolean skipValue() {
+        return isAtStructure() ? skipStructure(MAX_SKIPPED_DEPTH) : next();
+    }
+
+    private boolean skipStructure(int maxDepth) {
+        boolean isObject = bytes[at] == '{';
+        char closing = isObject ? '}' : ']';
+        skip(isObject ? '{' : '[');
+        if (skip(closing)) {
+            return true;
+        }
+        do {
+            if (isObject && !(next() && isText && skip(':'))) {
+                return false;
+            }
+            if (isAtStructure() ? maxDepth == 1 || !skipStructure(maxDepth - 1) : !next()) {
+                return false;
+            }
+        } while (skip(','));
+        return skip(closing);
     }
 
     boolean isAtEnd() {
         return at == end;
     }
 
-    /** Reads a value or a name, which the other methods then describe. */
+    /** Reads a scalar or a name, which the other methods then describe. */
     boolean next() {
         isText = at < end && bytes[at] == '"';
         return isText ? nextText() : nextWord();
@@ -113,7 +143,7 @@ final class PlainJsonCursor {
 
     private boolean nextWord() {
         valueAt = at;
-        while (at < end && bytes[at] != ',' && bytes[at] != '}') {
+        while (at < end && bytes[at] != ',' && bytes[at] != '}' && bytes[at] != ']') {
             at++;
         }
         valueEnd = at;

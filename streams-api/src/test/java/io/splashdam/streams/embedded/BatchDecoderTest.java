@@ -94,6 +94,60 @@ class BatchDecoderTest {
         assertThat(decode(new BatchDecoder(PARTITION, 0))).isEqualTo(expected);
     }
 
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void batchesThatAreDecodedAheadComeInTheirOrderAlsoAfterASeek(long seed) {
+        Random random = new Random(seed);
+        for (int i = 0; i < 60; i++) {
+            boolean isControl = random.nextInt(10) == 0;
+            Compression codec = isControl || random.nextInt(6) == 0 ? Compression.NONE : Compression.ZSTD;
+            write(codec, isControl, isControl ? 1 : 1 + random.nextInt(300), random);
+        }
+        var decoder = new BatchDecoder(PARTITION, 0);
+        decoder.decodeAhead(new AheadDecoder(PARTITION, () -> StandardCodecs.STRING, () -> 1));
+        decoder.setBatches(log.duplicate().flip(), nextOffset);
+        for (int left = random.nextInt(20); left > 0; left--) {
+            decoder.next();
+        }
+        decoder.seek(0);
+
+        assertThat(decode(decoder)).isEqualTo(expected);
+    }
+
+    @Test
+    void everyKindOfLineHeaderSurvivesTheCopiesOfABatch() {
+        List<List<String>> headers = List.of(
+                List.of("_sdl=a.csv:2*"),
+                List.of("_sdl=m/a.csv:3"),
+                List.of(),
+                List.of("_sdl=m/"),
+                List.of("_sdl=a.csv:5", "h=x"),
+                List.of("_sdl=a.csv:6"));
+        BatchBuilder builder = new BatchBuilder();
+        builder.begin(log);
+        headers.forEach(ofRecord -> builder.append(
+                0,
+                bytes("k"),
+                bytes("v"),
+                ofRecord.stream()
+                        .map(text -> new RecordHeader(text.split("=", -1)[0], bytes(text.split("=", -1)[1])))
+                        .toList()));
+        var decoder = new BatchDecoder(PARTITION, 0);
+        decoder.setBatches(builder.build(), headers.size());
+        var whole = new SourceBatch();
+        whole.copyFrom(decoder.next(), 0);
+        var rowByRow = SourceBatch.from(PARTITION, 0, 0);
+        for (int row = 0; row < headers.size(); row++) {
+            rowByRow.add(whole, row);
+        }
+
+        for (int row = 0; row < headers.size(); row++) {
+            assertThat(rowByRow.records().headers(row))
+                    .extracting(header -> header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8))
+                    .isEqualTo(headers.get(row));
+        }
+    }
+
     @Test
     void recordsBeforeThePositionAreLeftOut() {
         write(Compression.NONE, false, 10, new Random(1));

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class PartitionOutputTest {
@@ -52,6 +53,44 @@ class PartitionOutputTest {
         append(300, new Random(1)::nextBytes);
 
         assertThat(codecs()).containsExactly(Compression.ZSTD, Compression.NONE, Compression.NONE);
+    }
+
+    @Test
+    void batchesKeepTheirOrderIfOnlySomeAreCompressed() {
+        append(3_000, _ -> {});
+        append(500, new Random(1)::nextBytes);
+        append(6_000, _ -> {});
+        var decoder = new BatchDecoder(new TopicPartition("out", 0), 0);
+        ByteBuffer batches = output.finish();
+        BatchView view = new BatchView();
+        long offset = 0;
+        for (int at = 0; at < batches.limit(); at += view.sizeBytes()) {
+            view.wrap(batches, at).assignOffset(offset, 0);
+            offset = view.nextOffset();
+        }
+        decoder.setBatches(batches, offset);
+
+        List<Long> timestamps = new ArrayList<>();
+        for (SourceBatch batch = decoder.next(); batch != null; batch = decoder.next()) {
+            for (int row = 0; row < batch.count(); row++) {
+                timestamps.add(batch.timestampMs(row));
+            }
+        }
+        assertThat(timestamps)
+                .isEqualTo(LongStream.of(3_000, 500, 6_000)
+                        .flatMap(count -> LongStream.range(0, count))
+                        .boxed()
+                        .toList());
+    }
+
+    @Test
+    void theBatchesOfAnAbortedCommitDoNotReachTheNextOne() {
+        append(3_000, _ -> {});
+        compression.clear();
+        output.clear();
+        append(200, _ -> {});
+
+        assertThat(codecs()).hasSize(2);
     }
 
     @Test

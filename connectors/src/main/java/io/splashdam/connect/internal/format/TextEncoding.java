@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.format;
 
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
+import io.splashdam.connect.internal.parse.LineEnds;
 import io.splashdam.connect.internal.parse.StrictText;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -155,7 +156,8 @@ public record TextEncoding(@Nullable Charset charset, int markBytes, boolean end
         int lines = 0;
         int size = unitBytes();
         boolean isLittleEndian = isLittleEndian();
-        for (int i = from; i + size <= to; i += size) {
+        int first = size == 1 ? LineEnds.nextUpTo('\r', bytes, from, to) : from;
+        for (int i = first; i + size <= to; i += size) {
             byte unit = unit(bytes, i, size, isLittleEndian);
             if (unit == '\n' || (unit == '\r' && (i + 2 * size > to || unit(bytes, i + size) != '\n'))) {
                 lines++;

@@ -20,6 +20,15 @@ import org.jspecify.annotations.Nullable;
 public final class CsvColumns extends AbstractList<String> {
     private static final byte[] NULL = "null".getBytes(UTF_8);
 
+    /** Says for each byte whether it is ASCII that JSON need not escape. */
+    private static final boolean[] IS_PLAIN = new boolean[256];
+
+    static {
+        for (char character = ' '; character <= '~'; character++) {
+            IS_PLAIN[character] = character != '"' && character != '\\';
+        }
+    }
+
     private final List<String> names;
     private final int keyColumn;
     private final @Nullable Locale locale;
@@ -154,8 +163,7 @@ public final class CsvColumns extends AbstractList<String> {
         }
         int at = from;
         for (; at < record.length && record[at] != separator; at++) {
-            byte character = record[at];
-            if (character < ' ' || character > '~' || character == '"' || character == '\\') {
+            if (!IS_PLAIN[record[at] & 0xff]) {
                 return -1;
             }
         }

@@ -238,7 +238,7 @@ public final class BatchCheck {
         long maxTimestamp = NO_TIMESTAMP;
         boolean checksTimes = !rules.isLogAppendTime();
         for (int index = 0; cursor.next(); index++) {
-            record.checkHeaders(headerReader);
+            record.checkHeaders();
             if (record.offset() != index) {
                 return invalid("Expected offset delta " + index + " in a client's batch, but found " + record.offset());
             }

@@ -28,7 +28,7 @@ public final class RecordCursor {
 
     private final int maxDecompressedBytes;
     private final boolean skipsDamage;
-    private final VarintReader headerReader = new VarintReader();
+
     private @Nullable MalformedBatchException damage;
     private final RecordView record = new RecordView();
     private final VarintReader reader = new VarintReader();
@@ -150,7 +150,7 @@ public final class RecordCursor {
             if (damage != null || !readNext()) {
                 return false;
             }
-            record.checkHeaders(headerReader);
+            record.checkHeaders();
             return true;
         } catch (MalformedBatchException e) {
             stopAtDamage(e);

@@ -20,6 +20,7 @@ public final class RecordView {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
     private static final int NULL = -1;
 
+    private final VarintReader headerReader = new VarintReader();
     private ByteBuffer buffer = NOTHING;
     private int start;
     private int end;
@@ -133,7 +134,7 @@ public final class RecordView {
         if (headerCount == 0) {
             return List.of();
         }
-        VarintReader reader = new VarintReader();
+        VarintReader reader = headerReader;
         reader.move(buffer, headersAt, end);
         if (headerCount == 1) {
             // Each row of a file has one header.
@@ -146,6 +147,30 @@ public final class RecordView {
         return headers;
     }
 
+    /**
+     * Returns the index in {@link #buffer} at which the value of the record's only header begins. The value extends to {@link
+     * #endPosition}. Returns -1 if the record has other headers, or if the value is null.
+     *
+     * @param key consists of ASCII characters
+     */
+    public int positionOfOnlyHeader(String key) {
+        if (headerCount != 1) {
+            return -1;
+        }
+        headerReader.move(buffer, headersAt, end);
+        int keyLength = headerReader.readLength();
+        if (!isAscii(key, headerReader.skip(keyLength), keyLength)) {
+            return -1;
+        }
+        int length = headerReader.readNullableLength();
+        return length == end - headerReader.position() ? headerReader.position() : -1;
+    }
+
+    /** Returns the index in {@link #buffer} after the last byte of the record. */
+    public int endPosition() {
+        return end;
+    }
+
     private <H> H readHeader(VarintReader reader, BiFunction<String, byte @Nullable [], H> create) {
         int bytes = reader.readLength();
         String key = headerKey(reader.skip(bytes), bytes);
@@ -155,19 +180,19 @@ public final class RecordView {
 
     /** Consecutive records usually have the same header, and then share the string of its key. */
     private String headerKey(int at, int bytes) {
-        if (!isLastHeaderKey(at, bytes)) {
+        if (!isAscii(lastHeaderKey, at, bytes)) {
             lastHeaderKey = new String(copyPresent(at, bytes), StandardCharsets.UTF_8);
         }
         return lastHeaderKey;
     }
 
     /** Only a key of ASCII characters can match, because other bytes are negative. */
-    private boolean isLastHeaderKey(int at, int bytes) {
-        if (bytes != lastHeaderKey.length()) {
+    private boolean isAscii(String key, int at, int bytes) {
+        if (bytes != key.length()) {
             return false;
         }
         for (int i = 0; i < bytes; i++) {
-            if (buffer.get(at + i) != lastHeaderKey.charAt(i)) {
+            if (buffer.get(at + i) != key.charAt(i)) {
                 return false;
             }
         }
@@ -175,7 +200,8 @@ public final class RecordView {
     }
 
     /** Verifies that the headers can be read and end at the end of the record. */
-    void checkHeaders(VarintReader reader) {
+    void checkHeaders() {
+        VarintReader reader = headerReader;
         if (headerCount == 0 && headersAt == end) {
             return;
         }

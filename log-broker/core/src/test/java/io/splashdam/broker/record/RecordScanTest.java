@@ -71,7 +71,7 @@ class RecordScanTest {
         RecordView record = cursor.open(batch).record();
         try {
             for (int index = 0; cursor.next(); index++) {
-                record.checkHeaders(new VarintReader());
+                record.checkHeaders();
                 if (record.offset() != index) {
                     return null;
                 }

@@ -15,7 +15,6 @@ public class RecordScanBenchmark extends SteadyState {
     private final BatchView view = new BatchView();
     private final RecordCursor cursor = new RecordCursor();
     private final RecordScan scan = new RecordScan();
-    private final VarintReader headerReader = new VarintReader();
 
     @Setup
     public void build() {
@@ -40,7 +39,7 @@ public class RecordScanBenchmark extends SteadyState {
     public boolean plainCursor() {
         RecordView record = cursor.open(view).record();
         for (int index = 0; cursor.next(); index++) {
-            record.checkHeaders(headerReader);
+            record.checkHeaders();
             if (record.offset() != index || record.timestampMs() < 0 || !record.hasKey()) {
                 return false;
             }

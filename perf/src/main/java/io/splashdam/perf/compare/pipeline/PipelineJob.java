@@ -31,9 +31,9 @@ interface PipelineJob {
     /** Returns the results that a program has left in its working directory, in any order. */
     List<String> results(Path directory) throws IOException;
 
-    /** Returns the event time of a row, before any disorder is added. */
+    /** Returns the event time of a row, before any disorder is added. It is in the past for 60 million rows. */
     static Instant timeOf(long row) {
-        return LocalDate.of(2026, 1, 1)
+        return LocalDate.of(2018, 1, 1)
                 .atTime(12, 0)
                 .toInstant(ZoneOffset.UTC)
                 .plusSeconds(row * Duration.ofDays(1).toSeconds() / ROWS_PER_DAY);

@@ -304,6 +304,11 @@ public final class TaggedCodec implements CodecSerde<Object> {
     }
 
     @Override
+    public boolean writesEqualRecordsAlike() {
+        return true;
+    }
+
+    @Override
     public boolean readsOwnType() {
         return true;
     }

@@ -37,9 +37,10 @@ import org.slf4j.Logger;
 public final class InputContext implements PartitionClock.WallClock {
     private static final Logger log = EscapingLogger.of(InputContext.class);
     private static final int MAX_SPARE_BATCHES = 8;
+    private static final int LARGE_BATCH_BYTES = 64 << 10;
     private static final long REPORT_INTERVAL_MS = 10_000;
 
-    /** Full batches that have been processed, whose memory is used again. */
+    /** Large batches that have been processed, whose memory is used again. */
     private final Deque<SourceBatch> spare = new ArrayDeque<>();
 
     private final Set<String> reportedTopics = new HashSet<>();
@@ -270,14 +271,18 @@ public final class InputContext implements PartitionClock.WallClock {
 
     /** Returns a copy that stays valid when the source reuses a batch. */
     SourceBatch copy(SourceBatch batch, long round) {
-        SourceBatch copy = batch.records().isFull() && !spare.isEmpty() ? spare.pop() : new SourceBatch();
+        SourceBatch copy = isLarge(batch) && !spare.isEmpty() ? spare.pop() : new SourceBatch();
         copy.copyFrom(batch, round);
         return copy;
     }
 
     void recycle(SourceBatch batch) {
-        if (spare.size() < MAX_SPARE_BATCHES && batch.records().isFull()) {
+        if (spare.size() < MAX_SPARE_BATCHES && isLarge(batch)) {
             spare.push(batch);
         }
+    }
+
+    private static boolean isLarge(SourceBatch batch) {
+        return batch.records().isFull() || batch.bytes() >= LARGE_BATCH_BYTES;
     }
 }

@@ -143,6 +143,8 @@ final class InputScanner {
         if (!running.isEmpty()) {
             RecordSource opened = logClient.scanSource(config.guarantee());
             source = opened;
+            opened.decodeAhead(
+                    partition -> running.get(partition) instanceof Scan scan ? scan.input.valueCodec() : null);
             running.forEach((partition, scan) ->
                     opened.assign(partition, scan.input.hold().scanOffset()));
             reportedMs = context.nowMs();

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.order.PositionRule;
 import io.splashdam.streams.engine.order.ReplayTimes;
 import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.order.TimedPosition;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.PartitionClock;
 import io.splashdam.streams.engine.time.WriterClock;
@@ -108,7 +109,8 @@ final class Lane implements Merge.Input {
         /** Reads the timed position that its writer has given a record. Returns false if it has none. */
         default boolean readTimedPosition(int index, TimedPosition into) {
             int partition = batch().partition().partition();
-            return PositionHeader.read(batch().records().headers(index), partition, into) != PositionHeader.NO_WRITER;
+            return PositionHeader.read(batch().records().otherHeaders(index), partition, into)
+                    != PositionHeader.NO_WRITER;
         }
 
         /** Returns the number of a record among all rows of the partition. The index may be the number of records. */
@@ -121,6 +123,8 @@ final class Lane implements Merge.Input {
     }
 
     private record WholeBatch(SourceBatch batch, TaskInput input) implements Slice {
+        private static final int PREFETCHED_ROWS = 32;
+
         @Override
         public int from() {
             return 0;
@@ -133,6 +137,9 @@ final class Lane implements Merge.Input {
 
         @Override
         public long read(int index) {
+            if (index % PREFETCHED_ROWS == 0) {
+                batch.records().prefetch(index, PREFETCHED_ROWS);
+            }
             return input.read(batch.records(), index, batch.partition(), batch.offset(index));
         }
 
@@ -192,6 +199,12 @@ final class Lane implements Merge.Input {
     /** Lets a worker thread run the task. Must be called before the first record. */
     void runOn(WorkerPool workers) {
         worker = new OffloadedTask(workers, queue.task(), input);
+    }
+
+    /** See {@link RecordQueue#valueCodec}. */
+    @Nullable
+    Codec<?> valueCodec() {
+        return worker == null && packed == null ? input.usedValueCodec() : null;
     }
 
     boolean hasWorker() {
@@ -308,7 +321,7 @@ final class Lane implements Merge.Input {
                     + slice.batch().offset(index) + " of " + queue.partition() + ", but found none");
         }
         long snapshotMs = mayHaveSnapshotRows
-                ? SnapshotHeader.timeMs(slice.batch().records().headers(index), isTable)
+                ? SnapshotHeader.timeMs(slice.batch().records().otherHeaders(index), isTable)
                 : SnapshotHeader.NONE;
         ReplayTimes.Range replayed = packed == null ? queue.context().replayRange(slice.batch(), index) : null;
         if (replayed != null && replayed.rule() == ReplayTimes.Rule.EXACTLY) {

@@ -132,7 +132,7 @@ final class Lanes {
 
     private long writerOf(RecordBatch records, int index, int partition) {
         RowBlock block = isPacked ? PackedInput.blockOf(records, index) : null;
-        return block == null ? PositionHeader.read(records.headers(index), partition, ignored) : block.writer();
+        return block == null ? PositionHeader.read(records.otherHeaders(index), partition, ignored) : block.writer();
     }
 
     /**

@@ -97,6 +97,7 @@ public final class RecordDispatcher {
     /** Lets partitions wait for each other. Without this call, only the records that have been added are ordered. */
     public void attach(RecordSource source, Executor roundReader) {
         context.attach(source);
+        source.decodeAhead(partition -> queues.get(partition) instanceof RecordQueue queue ? queue.valueCodec() : null);
         scanner.attach(roundReader, timeSlice::wakeup);
         committedTimes.attach(roundReader);
         writerProgress.attach(roundReader, timeSlice::wakeup);

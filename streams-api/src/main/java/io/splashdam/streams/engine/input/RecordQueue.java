@@ -14,6 +14,7 @@ import io.splashdam.streams.engine.order.Promise;
 import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.plan.order.InputWait;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.task.TaskInput;
@@ -181,6 +182,18 @@ public final class RecordQueue {
         return scanned;
     }
 
+    /** Returns the codec that is likely to read the next values on the stream thread, or null. */
+    @Nullable
+    Codec<?> valueCodec() {
+        for (Lane lane : lanes.all()) {
+            Codec<?> codec = lane.valueCodec();
+            if (codec != null) {
+                return codec;
+            }
+        }
+        return null;
+    }
+
     boolean isSplit() {
         return isSplit;
     }
@@ -277,7 +290,7 @@ public final class RecordQueue {
 
     private void findSnapshots(RecordBatch records) {
         for (int row = 0; row < records.count(); row++) {
-            Snapshot snapshot = SnapshotHeader.snapshot(records.headers(row));
+            Snapshot snapshot = SnapshotHeader.snapshot(records.otherHeaders(row));
             if (snapshot != null) {
                 context.onSnapshot(snapshot);
             }

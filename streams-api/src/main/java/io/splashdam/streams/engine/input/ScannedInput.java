@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.order.Promise;
 import io.splashdam.streams.engine.order.ReplayTimes;
 import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.order.TimedPosition;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.InputHold;
@@ -75,6 +76,12 @@ final class ScannedInput {
 
     TopicPartition partition() {
         return order.partition();
+    }
+
+    /** Returns the codec with which {@link #scan} reads the values, or null if it reads none. */
+    @Nullable
+    Codec<?> valueCodec() {
+        return order.extractsTimestamps() ? reader.usedValueCodec() : null;
     }
 
     InputHold hold() {
@@ -184,9 +191,10 @@ final class ScannedInput {
         for (int index = 0; index < records.count(); index++) {
             long writer = order.writers().isEmpty()
                     ? PositionHeader.NO_WRITER
-                    : PositionHeader.read(records.headers(index), partition().partition(), ignored);
+                    : PositionHeader.read(
+                            records.otherHeaders(index), partition().partition(), ignored);
             long offset = batch.offset(index);
-            Snapshot snapshot = SnapshotHeader.snapshot(records.headers(index));
+            Snapshot snapshot = SnapshotHeader.snapshot(records.otherHeaders(index));
             if (snapshot != null) {
                 hold.onScannedSnapshot(offset, snapshot);
             }
@@ -197,7 +205,7 @@ final class ScannedInput {
                 continue;
             }
             if (!order.extractsTimestamps()
-                    && SnapshotHeader.timeMs(records.headers(index), order.kind() == InputOrder.Kind.TABLE) >= 0) {
+                    && SnapshotHeader.timeMs(records.otherHeaders(index), order.kind() == InputOrder.Kind.TABLE) >= 0) {
                 hold.onScannedRow(offset, timestampMs);
             } else {
                 hold.onScanned(writer, offset, timestampMs, leastMs(writer, batch, index));

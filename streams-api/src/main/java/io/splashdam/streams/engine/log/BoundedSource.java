@@ -1,11 +1,13 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.serde.Codec;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Returns the records of a source up to an {@link InputLimit}, and the others when it is lifted. Used like that source. */
@@ -26,6 +28,11 @@ class BoundedSource implements RecordSource {
     @Override
     public void setOutOfRangePolicy(OutOfRangePolicy policy) {
         source.setOutOfRangePolicy(policy);
+    }
+
+    @Override
+    public void decodeAhead(Function<TopicPartition, @Nullable Codec<?>> valueCodecs) {
+        source.decodeAhead(valueCodecs);
     }
 
     @Override

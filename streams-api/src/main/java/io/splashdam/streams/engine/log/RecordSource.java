@@ -2,8 +2,10 @@ package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads records from the log. Used by one thread, except {@link #wakeup}. */
@@ -29,6 +31,13 @@ public interface RecordSource extends AutoCloseable {
      * new position with an empty batch, so that it is committed.
      */
     default void setOutOfRangePolicy(OutOfRangePolicy policy) {}
+
+    /**
+     * Allows the source to decode a backlog on other threads, and to {@linkplain Codec#deserializeAhead deserialize} its values there.
+     *
+     * @param valueCodecs returns the codec that is likely to read the next values of a partition, or null. {@link #poll} calls it
+     */
+    default void decodeAhead(Function<TopicPartition, @Nullable Codec<?>> valueCodecs) {}
 
     /** Starts to read a partition from {@code offset}. */
     void assign(TopicPartition partition, long offset);

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.state.ObjectSizes;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.serde.Codec;
 import java.util.ArrayList;
@@ -26,18 +27,34 @@ public final class Column {
     /** Shorter than the column if its last rows have no objects. */
     private final List<@Nullable Object> objects = new ArrayList<>(0);
 
+    /** Null unless the objects are those that this codec has {@linkplain Codec#deserializeAhead deserialized ahead}. */
+    private @Nullable Codec<?> aheadCodec;
+
     Column(RecordBatch batch) {
         this.batch = batch;
     }
 
     void clear() {
         objects.clear();
+        aheadCodec = null;
         count = 0;
     }
 
     /** Adds a row that is null. */
     public void addNull() {
         addSlice(0, NULL);
+    }
+
+    /** Adds rows that are null, until the column has so many. */
+    void padTo(int rows) {
+        while (count < rows) {
+            addNull();
+        }
+    }
+
+    /** Returns true if the column has this row, and the row has bytes. */
+    boolean hasBytes(int row) {
+        return row < count && length[row] >= 0;
     }
 
     /** Adds a slice of the borrowed bytes. */
@@ -69,6 +86,19 @@ public final class Column {
     void add(Column from, int row) {
         addBytes(from.bytes(), from.at[row], from.length[row]);
         setLastObject(from.object(row));
+        aheadCodec = from.aheadCodec;
+    }
+
+    /** Deserializes the rows as far as the codec can do that ahead. Returns the likely size of the objects. */
+    long deserializeAhead(Codec<?> codec) {
+        aheadCodec = codec;
+        long heapBytes = 0;
+        for (int row = 0; row < count; row++) {
+            Object object = length[row] < 0 ? null : codec.deserializeAhead(bytes(), at[row], length[row]);
+            objects.add(object);
+            heapBytes += object == null ? 0 : ObjectSizes.heapBytes(length[row]);
+        }
+        return heapBytes;
     }
 
     private @Nullable Object object(int row) {
@@ -88,6 +118,7 @@ public final class Column {
     void copyFrom(Column from, int shift) {
         count = from.count;
         objects.addAll(from.objects);
+        aheadCodec = from.aheadCodec;
         if (at.length < count) {
             at = new int[count];
             length = new int[count];
@@ -116,8 +147,24 @@ public final class Column {
         return end;
     }
 
+    /** Reads the first byte and the object of some rows. The processor then waits for all their cache misses at the same time. */
+    int touch(int from, int to) {
+        byte[] bytes = bytes();
+        int sum = 0;
+        for (int row = from; row < to; row++) {
+            sum += object(row) instanceof Record ? 1 : length[row] > 0 ? bytes[at[row]] : 0;
+        }
+        return sum;
+    }
+
     /** Makes a reusable field refer to a row. */
+    // An object that was read ahead is valid only for the very same codec.
+    @SuppressWarnings("ReferenceEquality")
     public Field wrap(int row, Codec<?> codec, Field reusable) {
+        if (aheadCodec != null) {
+            return reusable.wrap(bytes(), at[row], length[row], codec)
+                    .withAhead(codec == aheadCodec ? object(row) : null);
+        }
         return reusable.wrap(bytes(), at[row], length[row], codec, object(row));
     }
 

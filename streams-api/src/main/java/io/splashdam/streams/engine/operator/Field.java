@@ -31,6 +31,9 @@ public final class Field {
 
     private boolean isHandedOver;
 
+    /** What the codec will return for the bytes, or null if that is unknown. Until it is requested, the field counts as unread. */
+    private @Nullable Object ahead;
+
     private Field(@Nullable Object object, byte @Nullable [] bytes, int at, int length, @Nullable Codec<?> codec) {
         this.object = object;
         this.bytes = bytes == null ? NO_BYTES : bytes;
@@ -77,6 +80,7 @@ public final class Field {
             codec = reader;
         }
         object = null;
+        ahead = null;
         isHandedOver = false;
         at = from;
         length = Math.max(-1, count);
@@ -105,6 +109,12 @@ public final class Field {
             object = source;
             codec = reader;
         }
+        return this;
+    }
+
+    /** Sets the result of {@link Codec#deserializeAhead} for the bytes that have been wrapped. */
+    Field withAhead(@Nullable Object deserialized) {
+        ahead = deserialized;
         return this;
     }
 
@@ -139,7 +149,7 @@ public final class Field {
         Codec<?> reader = codec;
         if (object == null && reader != null) {
             try {
-                object = reader.deserialize(bytes, at, length);
+                object = ahead != null ? ahead : reader.deserialize(bytes, at, length);
             } catch (UnreadableState e) {
                 throw e;
             } catch (Exception e) {

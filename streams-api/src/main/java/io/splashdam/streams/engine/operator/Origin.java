@@ -4,9 +4,12 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.RowBlock;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Objects;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,8 @@ public final class Origin {
     /** The offset of a record that has come through a repartitioning in memory. */
     public static final long NO_OFFSET = -1;
 
+    private static final byte[] NO_BYTES = {};
+
     private final @Nullable Field key;
     private final @Nullable Field value;
     private @Nullable String id;
@@ -34,7 +39,12 @@ public final class Origin {
     /** The value of the source record, if an inserted exchange has delivered another one. */
     private @Nullable Field sourceValue;
 
-    private @Nullable Header line;
+    /** The value of the {@link LineHeader}. Its length is negative if the record has none. */
+    private byte[] lineBytes = NO_BYTES;
+
+    private int lineAt;
+    private int lineLength = -1;
+    private boolean isFirstRow;
 
     private Origin(Origin position, @Nullable Field key, @Nullable Field value, @Nullable String id) {
         this(position.partition, key, value, id);
@@ -43,7 +53,9 @@ public final class Origin {
         this.row = position.row;
         this.isCarried = position.isCarried;
         this.sourceValue = position.sourceValue;
-        this.line = position.line;
+        if (position.hasLine()) {
+            setLine(position.copyOfLine(), 0, position.lineLength, position.isFirstRow);
+        }
     }
 
     private Origin(TopicPartition partition, @Nullable Field key, @Nullable Field value, @Nullable String id) {
@@ -89,12 +101,52 @@ public final class Origin {
 
     /** Sets what {@link #line} returns. */
     public void setLine(@Nullable Header header) {
-        line = header;
+        byte[] value = header == null ? null : header.value();
+        if (value == null) {
+            lineLength = -1;
+            isFirstRow = false;
+        } else {
+            setLine(value, 0, value.length, LineHeader.isFirstRow(value, 0, value.length));
+        }
+    }
+
+    /** Sets the value of {@link #line} without copying it. */
+    void setLine(byte[] bytes, int at, int length, boolean isFirst) {
+        if (lineBytes != bytes) {
+            lineBytes = bytes;
+        }
+        lineAt = at;
+        lineLength = length;
+        isFirstRow = isFirst;
+    }
+
+    /** Takes the line of another origin, if that has one. It is valid as long as the other one. */
+    public void takeLine(Origin other) {
+        if (other.hasLine()) {
+            setLine(other.lineBytes, other.lineAt, other.lineLength, other.isFirstRow);
+        }
+    }
+
+    public boolean hasLine() {
+        return lineLength >= 0;
+    }
+
+    /** See {@link LineHeader#ofFirstRow}. */
+    public boolean isFirstRow() {
+        return isFirstRow;
+    }
+
+    void addLineTo(Column lines) {
+        lines.addBytes(lineBytes, lineAt, lineLength);
+    }
+
+    private byte[] copyOfLine() {
+        return Arrays.copyOfRange(lineBytes, lineAt, lineAt + lineLength);
     }
 
     /** Returns the {@code LineHeader} of a record that a source has read from a file, or null. */
     public @Nullable Header line() {
-        return line;
+        return hasLine() ? new RecordHeader(LineHeader.KEY, copyOfLine()) : null;
     }
 
     /** Returns true if the task is known to commit an offset for the record. */

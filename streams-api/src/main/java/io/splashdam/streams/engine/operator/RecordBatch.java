@@ -1,10 +1,13 @@
 package io.splashdam.streams.engine.operator;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,13 @@ public final class RecordBatch {
     private final ByteSink own = new ByteSink(0);
     private final Column keys = new Column(this);
     private final Column values = new Column(this);
+
+    /**
+     * The values of {@link LineHeader}s. Each row of a file has one, and usually no other header, so it needs no objects. The
+     * column is shorter than the batch if its last rows have none.
+     */
+    private final Column lines = new Column(this);
+
     private final List<List<Header>> headers = new ArrayList<>(0);
     private byte @Nullable [] borrowed;
     private long[] timestampsMs = {};
@@ -31,15 +41,20 @@ public final class RecordBatch {
     private long objectBytes;
     private int count;
 
+    /** Without this result, the compiler would remove the reads. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetchedSum;
+
     /** Replaces the rows by copies of those of another batch. */
     public void copyFrom(RecordBatch from) {
         clear();
         count = from.count;
-        int end = Math.max(from.keys.end(), from.values.end());
-        int start = Math.min(end, Math.min(from.keys.start(), from.values.start()));
+        int end = Math.max(from.lines.end(), Math.max(from.keys.end(), from.values.end()));
+        int start = Math.min(Math.min(end, from.lines.start()), Math.min(from.keys.start(), from.values.start()));
         own.write(from.bytes(), start, end - start);
         keys.copyFrom(from.keys, -start);
         values.copyFrom(from.values, -start);
+        lines.copyFrom(from.lines, -start);
         if (origins.length < count) {
             timestampsMs = new long[count];
             origins = new int[count];
@@ -51,7 +66,7 @@ public final class RecordBatch {
         objectBytes = from.objectBytes;
     }
 
-    /** Sets the array in which the slices of both columns lie. Must be called while the batch has no rows. */
+    /** Sets the array in which the slices of all columns lie. Must be called while the batch has no rows. */
     public void borrow(byte[] bytes) {
         borrowed = bytes;
     }
@@ -101,7 +116,36 @@ public final class RecordBatch {
 
     /** Returns the headers of a row. Empty if it has none. */
     public List<Header> headers(int row) {
+        if (!lines.hasBytes(row)) {
+            return otherHeaders(row);
+        }
+        byte[] line = Arrays.copyOfRange(bytes(), lines.at(row), lines.at(row) + lines.length(row));
+        List<Header> all = new ArrayList<>(otherHeaders(row));
+        all.add(new RecordHeader(LineHeader.KEY, line));
+        return all;
+    }
+
+    /** Returns the {@link #headers} without creating objects. The {@link LineHeader} may be missing. */
+    public List<Header> otherHeaders(int row) {
         return row < headers.size() ? headers.get(row) : List.of();
+    }
+
+    /** Gives an origin the line of a row, if that is missing in {@link #otherHeaders}. */
+    public void passLine(int row, Origin to) {
+        if (lines.hasBytes(row) && !to.hasLine()) {
+            to.setLine(bytes(), lines.at(row), lines.length(row), false);
+        }
+    }
+
+    /** Deserializes the values before an operator needs them; see {@link Codec#deserializeAhead}. */
+    public void deserializeAhead(Codec<?> codec) {
+        objectBytes += values.deserializeAhead(codec);
+    }
+
+    /** Lets the processor fetch the rows from one index on, up to a number. Those that another core has written are not in its cache. */
+    public void prefetch(int from, int rows) {
+        int to = Math.min(count, from + rows);
+        prefetchedSum = keys.touch(from, to) + values.touch(from, to);
     }
 
     /** Removes all rows. */
@@ -110,19 +154,25 @@ public final class RecordBatch {
         own.clear();
         keys.clear();
         values.clear();
+        lines.clear();
         headers.clear();
         headerBytes = 0;
         objectBytes = 0;
         count = 0;
     }
 
-    /** Adds a copy of a record as a sink has written it, and the estimated size of the objects that it has kept. */
+    /** Adds a copy of a record as a sink has written it, with the line of its origin, and the estimated size of the objects that it has kept. */
     public void add(Row serialized, long keptBytes) {
         objectBytes += keptBytes;
         keys.add(serialized.key());
         values.add(serialized.value());
         endRow(serialized.timestampMs(), 0);
         setLastHeaders(serialized.headers());
+        Origin origin = serialized.origin();
+        if (origin != null && origin.hasLine()) {
+            lines.padTo(count - 1);
+            origin.addLineTo(lines);
+        }
     }
 
     /** Adds a copy of a row of another batch. */
@@ -138,7 +188,11 @@ public final class RecordBatch {
             objectBytes += from.objectBytes / from.count;
         }
         endRow(from.timestampMs(row), origin);
-        setLastHeaders(from.headers(row));
+        setLastHeaders(from.otherHeaders(row));
+        if (from.lines.hasBytes(row)) {
+            lines.padTo(count - 1);
+            lines.add(from.lines, row);
+        }
     }
 
     /** Completes a row after its key and value have been added to the columns. */
@@ -149,6 +203,15 @@ public final class RecordBatch {
         }
         timestampsMs[count] = timestampMs;
         origins[count++] = origin;
+    }
+
+    /**
+     * Gives the last completed row a {@link LineHeader} as its only header. Its value is a slice of the borrowed bytes, and must be
+     * {@linkplain LineHeader#isOfLaterRow that of a later row}.
+     */
+    public void setLastLine(int at, int length) {
+        lines.padTo(count - 1);
+        lines.addSlice(at, length);
     }
 
     /** Sets the headers of the last completed row. */

@@ -103,6 +103,11 @@ public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubt
     }
 
     @Override
+    public boolean writesEqualRecordsAlike() {
+        return json.writesEqualRecordsAlike();
+    }
+
+    @Override
     public boolean canKeep(Object value) {
         return json.canKeep(value);
     }

@@ -42,6 +42,14 @@ public interface Codec<T> {
         return value != null;
     }
 
+    /**
+     * Returns what {@link #deserialize(byte[], int, int)} would return, or null if only that method can tell. Any thread may call
+     * this method at any time, so it neither fails nor runs code of the application.
+     */
+    default @Nullable T deserializeAhead(byte[] bytes, int at, int length) {
+        return null;
+    }
+
     /** Returns the object for a key or value that is null in its record. */
     default @Nullable T deserializeNull() {
         return null;
@@ -60,6 +68,11 @@ public interface Codec<T> {
     /** Returns the fields of the classes of all objects in some JSON, or an empty list if it cannot be read. */
     default List<ExpectedField> expectedFields(byte[] bytes, int at, int length) {
         return List.of();
+    }
+
+    /** Returns true if {@link #expectedFields} has the same fields for all JSON that can be read. */
+    default boolean hasFixedFields() {
+        return false;
     }
 
     /** Returns the codec that decides about the bytes, if this one only wraps it. */
@@ -126,6 +139,11 @@ public interface Codec<T> {
      * these bytes returns an equal object, whatever the topic and the headers are.
      */
     default boolean canKeep(Object value) {
+        return false;
+    }
+
+    /** Returns true if a Java record that this codec {@linkplain #canKeep can keep} has the same bytes as each equal one. */
+    default boolean writesEqualRecordsAlike() {
         return false;
     }
 

@@ -46,6 +46,11 @@ record StateCodec<T>(Codec<T> inner, String store, boolean hasOldValues) impleme
     }
 
     @Override
+    public boolean writesEqualRecordsAlike() {
+        return inner.writesEqualRecordsAlike();
+    }
+
+    @Override
     public boolean canKeep(Object value) {
         return inner.canKeep(value);
     }

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.source;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.streams.engine.order.PositionHeader;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -54,6 +55,49 @@ public final class LineHeader {
         return null;
     }
 
+    /** Writes the headers of the later rows of a file without creating texts. Owned by one thread. */
+    public static final class MarkedLines {
+        /** The radix of the number in a mark. */
+        public static final int RADIX = Character.MAX_RADIX;
+
+        /** The number of decimal digits of the largest long. */
+        private static final int MAX_DIGITS = 19;
+
+        private final byte[] markStart;
+        private final byte[] file;
+        private final byte[] text;
+
+        /** @param markStart precedes the number in each mark */
+        public MarkedLines(String markStart, String file) {
+            this.markStart = markStart.getBytes(UTF_8);
+            this.file = (MARK_END + file + ':').getBytes(UTF_8);
+            this.text = new byte[this.markStart.length + this.file.length + 2 * MAX_DIGITS];
+        }
+
+        /** Returns the same as {@link LineHeader#of}. No number may be negative. */
+        public Header of(long markNumber, long line) {
+            int at = prepend(file, prepend(line, 10, text.length));
+            at = prepend(markStart, prepend(markNumber, RADIX, at));
+            return new RecordHeader(KEY, Arrays.copyOfRange(text, at, text.length));
+        }
+
+        private int prepend(long number, int radix, int end) {
+            int at = end;
+            long rest = number;
+            do {
+                int digit = (int) (rest % radix);
+                text[--at] = (byte) (digit < 10 ? '0' + digit : 'a' + digit - 10);
+                rest /= radix;
+            } while (rest > 0);
+            return at;
+        }
+
+        private int prepend(byte[] bytes, int end) {
+            System.arraycopy(bytes, 0, text, end - bytes.length, bytes.length);
+            return end - bytes.length;
+        }
+    }
+
     /** @param line counted from 1 */
     public static Header of(String file, long line) {
         return new RecordHeader(KEY, (file + ':' + line).getBytes(UTF_8));
@@ -73,7 +117,17 @@ public final class LineHeader {
     /** Returns true for a header of {@link #ofFirstRow}. */
     public static boolean isFirstRow(Header header) {
         byte[] value = header.value();
-        return value != null && value.length > 0 && value[value.length - 1] == FIRST_ROW;
+        return value != null && isFirstRow(value, 0, value.length);
+    }
+
+    /** Does the same for the value of a header. */
+    public static boolean isFirstRow(byte[] value, int at, int length) {
+        return length > 0 && value[at + length - 1] == FIRST_ROW;
+    }
+
+    /** Returns true if the value of a header names a line, and is not that of {@link #ofFirstRow}. */
+    public static boolean isOfLaterRow(byte[] value, int at, int length) {
+        return length > 0 && value[at + length - 1] != MARK_END && !isFirstRow(value, at, length);
     }
 
     /** Returns the header of a record if it names a line, or null. */

@@ -12,7 +12,6 @@ import io.splashdam.streams.engine.serde.JsonClass;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.util.List;
 import org.apache.kafka.common.errors.SerializationException;
-import org.apache.kafka.common.header.Header;
 
 /** Checks that the values of an input fit their class (ADRs 182 and 229). Owned by the task's thread. */
 final class InputValues {
@@ -26,6 +25,9 @@ final class InputValues {
     private final AbsentFields absent;
     private long examined;
     private int untilSample;
+
+    /** True if no further sample can find an absent field. */
+    private boolean hasSeenAllFields;
 
     /** @param source the name of the node that reads the values */
     InputValues(String source, AbsentFields absent) {
@@ -44,17 +46,22 @@ final class InputValues {
         if ((!isJson && !includesAll) || value.isNull() || value.length() < 0) {
             return;
         }
-        Header line = origin.line();
-        if (includesAll || line != null || value.isHandedOver()) {
+        if (includesAll || origin.hasLine() || value.isHandedOver()) {
             expectReadable(record);
         }
-        if (isJson && line != null && LineHeader.isFirstRow(line)) {
-            checkColumns(record, codec, String.valueOf(LineHeader.describe(line)));
+        if (isJson && origin.isFirstRow()) {
+            checkColumns(record, codec, String.valueOf(LineHeader.describe(origin.line())));
         }
-        if (isJson && --untilSample <= 0) {
-            boolean isAnyAbsent = absent.add(codec.expectedFields(value.bytes(), value.at(), value.length()));
-            untilSample = ++examined < FIRST_RECORDS && isAnyAbsent ? 1 : SAMPLE_INTERVAL;
+        if (isJson && !hasSeenAllFields && --untilSample <= 0) {
+            examine(value, codec);
         }
+    }
+
+    private void examine(Field value, Codec<?> codec) {
+        List<ExpectedField> fields = codec.expectedFields(value.bytes(), value.at(), value.length());
+        boolean isAnyAbsent = absent.add(fields);
+        untilSample = ++examined < FIRST_RECORDS && isAnyAbsent ? 1 : SAMPLE_INTERVAL;
+        hasSeenAllFields = !isAnyAbsent && !fields.isEmpty() && codec.hasFixedFields();
     }
 
     /**

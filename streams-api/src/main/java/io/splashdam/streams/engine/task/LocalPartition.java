@@ -7,7 +7,6 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.order.Sequencer;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
-import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +28,6 @@ public final class LocalPartition {
     // For each pending record, where its input record was read. An error message names this position.
     private @Nullable TopicPartition[] read = new TopicPartition[1];
     private long[] readOffsets = new long[1];
-
-    /** The {@linkplain Origin#line line} of each pending record. */
-    private @Nullable Header[] lines = new Header[1];
 
     private long pendingBytes;
     private @Nullable TaskInput reader;
@@ -87,33 +83,27 @@ public final class LocalPartition {
     void add(Row serialized, long keptBytes) {
         pending.add(serialized, keptBytes);
         Origin origin = serialized.origin();
-        onAdded(
-                origin == null ? null : origin.read(),
-                origin == null ? 0 : origin.readOffset(),
-                origin == null ? null : origin.line());
+        onAdded(origin == null ? null : origin.read(), origin == null ? 0 : origin.readOffset());
     }
 
     void add(RecordBatch from, int row, TopicPartition readFrom, long readOffset) {
 
         pending.add(from, row);
-        onAdded(readFrom, readOffset, null);
+        onAdded(readFrom, readOffset);
     }
 
     // References are written only if they change, because the garbage collector has to track each write.
     @SuppressWarnings("ReferenceEquality")
-    private void onAdded(@Nullable TopicPartition readFrom, long readOffset, @Nullable Header line) {
+    private void onAdded(@Nullable TopicPartition readFrom, long readOffset) {
         int row = pending.count() - 1;
         if (row == read.length) {
             read = Arrays.copyOf(read, 2 * row);
             readOffsets = Arrays.copyOf(readOffsets, 2 * row);
-            lines = Arrays.copyOf(lines, 2 * row);
         }
         if (read[row] != readFrom) {
             read[row] = readFrom;
         }
-        if (lines[row] != line) {
-            lines[row] = line;
-        }
+
         readOffsets[row] = readOffset;
         long bytes = pending.sizeBytes();
         long addedBytes = bytes - pendingBytes;
@@ -148,10 +138,7 @@ public final class LocalPartition {
         int row = delivered++;
         try {
             input.read(pending, row, partition, read[row], readOffsets[row]);
-            Header line = lines[row];
-            if (line != null) {
-                input.carryLine(line);
-            }
+
             input.process();
         } finally {
             if (delivered == pending.count()) {

@@ -21,6 +21,9 @@ public final class PartitionHash {
 
     /** Returns the partition of a key, from 0 to {@code partitions - 1}. */
     public static int partition(byte[] key, int at, int length, int partitions) {
+        if (partitions == 1) {
+            return 0;
+        }
         int skipped = tagBytes(key, at, length);
         return (murmur2(key, at + skipped, length - skipped) & 0x7fffffff) % partitions;
     }

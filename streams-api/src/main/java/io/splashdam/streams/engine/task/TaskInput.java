@@ -77,6 +77,9 @@ public final class TaskInput {
     /** The reason why {@link #next} cannot be processed. It is reported when it is that record's turn. */
     private @Nullable Exception failure;
 
+    /** True if the value of the last processed record was deserialized. */
+    private boolean hasReadValue;
+
     private long partitionTimeMs = TaskProgress.NONE;
 
     private final StreamTime streamTime;
@@ -171,6 +174,12 @@ public final class TaskInput {
         return read(block, index, partition, offset);
     }
 
+    /** Returns the codec of the values if all of them are deserialized, or if the last one was. Returns null otherwise. */
+    public @Nullable Codec<?> usedValueCodec() {
+        boolean isPlain = format.hasValues() && !format.hasChanges();
+        return isPlain && (decoder.isEager() || hasReadValue) ? format.value() : null;
+    }
+
     /** Returns false if no operator reads the values. */
     public boolean readsValues() {
         return format.hasValues();
@@ -195,8 +204,8 @@ public final class TaskInput {
         wrap(sent.key(), format.key(), raw.key());
         wrap(sent.value(), format.value(), raw.value());
         readWrapped();
-        if (source != null && source.line() != null) {
-            origin.setLine(source.line());
+        if (source != null) {
+            origin.takeLine(source);
         }
     }
 
@@ -218,11 +227,6 @@ public final class TaskInput {
             next = row;
         }
         return row == null ? TaskProgress.NONE : row.timestampMs();
-    }
-
-    /** Gives the record that has been read the line of the record from which it was derived. */
-    void carryLine(Header line) {
-        origin.setLine(line);
     }
 
     /**
@@ -249,7 +253,8 @@ public final class TaskInput {
     }
 
     private void wrap(RecordBatch batch, int index) {
-        begin(batch.timestampMs(index), batch.headers(index));
+        begin(batch.timestampMs(index), batch.otherHeaders(index));
+        batch.passLine(index, origin);
         batch.keys().wrap(index, format.key(), raw.key());
         batch.values().wrap(index, format.value(), raw.value());
     }
@@ -317,6 +322,7 @@ public final class TaskInput {
             }
             meter.exit(caller);
         }
+        hasReadValue = raw.value().object() != null;
         if (carried != null && origin.offset() != Origin.NO_OFFSET) {
             onCarried.accept(carried, origin.offset());
         }

@@ -57,6 +57,7 @@ final class TopicSink implements Operator {
     private final boolean keepsObjects;
     private final boolean keepsKeys;
     private final boolean isHandlingRefusals;
+    private final KnownKeys knownKeys;
     private final ChangeCodec changes = new ChangeCodec();
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
@@ -111,6 +112,7 @@ final class TopicSink implements Operator {
         this.usesHeaders = format.usesHeaders();
         this.keepsObjects = format.value().whyConverted() == null;
         this.keepsKeys = format.key().whyConverted() == null;
+        this.knownKeys = new KnownKeys(format.key());
         this.bytesWithoutKey = (long) taskPartition * STICKY_BYTES;
     }
 
@@ -306,10 +308,7 @@ final class TopicSink implements Operator {
         }
         SerializationExceptionOrigin side = SerializationExceptionOrigin.KEY;
         try {
-            serialize(in.key(), format.key(), key, out.key());
-            if (mayKeep && keepsKeys && !carriesOrigins) {
-                keepKey(in.key().object());
-            }
+            serializeKey(in.key(), mayKeep && keepsKeys && !carriesOrigins);
             side = SerializationExceptionOrigin.VALUE;
             serializeValue(in, mayKeep);
         } catch (Exception e) {
@@ -318,6 +317,22 @@ final class TopicSink implements Operator {
         }
         out.reuse(in.timestampMs(), headers == null ? in.headers() : List.of(headers.toArray()), in.origin());
         return true;
+    }
+
+    private void serializeKey(Field field, boolean mayKeep) {
+        boolean isConverted = keepsKeys && !field.hasBytes(format.key());
+        byte[] known = isConverted ? knownKeys.find(field.object()) : null;
+        if (known != null) {
+            out.key().wrap(known, 0, known.length, format.key(), mayKeep ? field.object() : null);
+            return;
+        }
+        serialize(field, format.key(), key, out.key());
+        if (isConverted) {
+            knownKeys.add(field.object(), out.key());
+        }
+        if (mayKeep) {
+            keepKey(field.object());
+        }
     }
 
     /** Passes on the object of a key beside its bytes, so that the reader need not deserialize them. */

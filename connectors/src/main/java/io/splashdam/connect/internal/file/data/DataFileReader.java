@@ -2,11 +2,11 @@ package io.splashdam.connect.internal.file.data;
 
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.WholeFiles;
+import io.splashdam.connect.internal.file.read.Marks;
 import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SourceOutput;
 import java.io.IOException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one data file from a position on. Owned by one thread. */
@@ -26,10 +26,10 @@ interface DataFileReader extends AutoCloseable {
      * Opens a file. Returns null if it is gone, or if it cannot be continued at the position.
      *
      * @param readsLastLine whether a last line without a line end is a record
-     * @param marks returns the mark for the header of the next record, or an empty string
+     * @param marks for the headers of the records
      */
     static @Nullable DataFileReader open(
-            DataFileOptions files, DataFile file, FilePosition from, boolean readsLastLine, Supplier<String> marks)
+            DataFileOptions files, DataFile file, FilePosition from, boolean readsLastLine, Marks marks)
             throws IOException {
         return open(files, file, from, readsLastLine, marks, new GrowingFiles(files));
     }
@@ -40,7 +40,7 @@ interface DataFileReader extends AutoCloseable {
             DataFile file,
             FilePosition from,
             boolean readsLastLine,
-            Supplier<String> marks,
+            Marks marks,
             GrowingFiles growing)
             throws IOException {
         if (files.format() instanceof WholeFiles) {

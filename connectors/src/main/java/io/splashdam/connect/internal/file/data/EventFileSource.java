@@ -5,6 +5,7 @@ import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.connect.internal.file.data.DataFileReader.Result;
 import io.splashdam.connect.internal.file.data.FilePosition.State;
 import io.splashdam.connect.internal.file.data.ReadingOutput.Overlap;
+import io.splashdam.connect.internal.file.read.Marks;
 import io.splashdam.connect.internal.file.read.WriteEvents;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -389,7 +389,7 @@ public final class EventFileSource implements Source {
         FilePosition before = positionOf(file);
         if (reader == null) {
             String writer = offsets.writer().id();
-            Supplier<String> marks = () -> writer + Long.toString(reading.nextId(), Span.RADIX);
+            var marks = new Marks(writer, reading::nextId);
             reader = DataFileReader.open(files, file, before, files.readsLastLine(file), marks, growing);
         }
         if (reader == null) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.internal.file.data.DataFileReader.Result;
+import io.splashdam.connect.internal.file.read.Marks;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -77,7 +78,7 @@ final class Export {
     /** Passes the records from a position on to a receiver, ignores bad lines, and returns the position at the end. */
     static FilePosition read(DataFileOptions files, DataFile file, FilePosition from, Consumer<SourceRecord> receiver)
             throws IOException {
-        try (DataFileReader reader = DataFileReader.open(files, file, from, files.readsLastLine(file), () -> "")) {
+        try (DataFileReader reader = DataFileReader.open(files, file, from, files.readsLastLine(file), Marks.NONE)) {
             Result result = Result.MORE;
             while (reader != null && result == Result.MORE) {
                 result = reader.read(new DryReading(receiver), BYTES_PER_READ);
@@ -110,7 +111,7 @@ final class Export {
 
     /** Returns true if the file still begins with all that has been compared. */
     boolean isStillThere() throws IOException {
-        try (DataFileReader reader = DataFileReader.open(files, file, end, false, () -> "")) {
+        try (DataFileReader reader = DataFileReader.open(files, file, end, false, Marks.NONE)) {
             return reader != null;
         }
     }

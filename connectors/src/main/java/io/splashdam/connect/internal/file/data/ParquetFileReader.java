@@ -1,11 +1,11 @@
 package io.splashdam.connect.internal.file.data;
 
 import io.splashdam.connect.internal.file.data.FilePosition.Content;
+import io.splashdam.connect.internal.file.read.Marks;
 import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.connect.internal.format.RowInput.Damaged;
 import io.splashdam.pipeline.connector.SourceOutput;
 import java.io.IOException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a data file of Parquet. Its position has the checksum of the whole file, because its rows depend on its end. */
@@ -27,7 +27,7 @@ final class ParquetFileReader implements DataFileReader {
     }
 
     static @Nullable ParquetFileReader open(
-            DataFileOptions files, PathFields fields, DataFile file, FilePosition from, Supplier<String> marks)
+            DataFileOptions files, PathFields fields, DataFile file, FilePosition from, Marks marks)
             throws IOException {
         var rows = new ParquetFile(file.location(), fields, files.maxRecordBytes(), from.line());
         try {
@@ -36,7 +36,7 @@ final class ParquetFileReader implements DataFileReader {
                 rows.close();
                 return null;
             }
-            rows.markWith(marks);
+            rows.markWith(marks::next);
             return new ParquetFileReader(files, file, from, content, rows);
         } catch (IOException e) {
             rows.close();

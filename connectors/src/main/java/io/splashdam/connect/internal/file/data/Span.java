@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.file.data;
 
+import io.splashdam.streams.engine.source.LineHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Span(long first, long count, long sinceMs, @Nullable Long hash) {
     /** Numbers are written with this radix, to keep offsets and headers short. */
-    static final int RADIX = Character.MAX_RADIX;
+    static final int RADIX = LineHeader.MarkedLines.RADIX;
 
     static Span ofRejected(long hash) {
         return new Span(0, 0, 0, hash);

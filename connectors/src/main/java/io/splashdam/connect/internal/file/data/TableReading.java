@@ -3,6 +3,7 @@ package io.splashdam.connect.internal.file.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.connect.internal.file.data.DataFileReader.Result;
+import io.splashdam.connect.internal.file.read.Marks;
 import io.splashdam.connect.internal.table.TableComparison;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -169,7 +170,11 @@ final class TableReading implements AutoCloseable {
         DataFile file = pending.element();
         if (reader == null) {
             reader = DataFileReader.open(
-                    files, file, FilePosition.unread(file), kind != Kind.APPENDED, offsets.writer()::id);
+                    files,
+                    file,
+                    FilePosition.unread(file),
+                    kind != Kind.APPENDED,
+                    new Marks(offsets.writer().id(), null));
         }
         DataFileReader open = reader;
         Result result =

@@ -5,6 +5,7 @@ import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.internal.file.data.FilePosition.Content;
 import io.splashdam.connect.internal.file.read.ContentChecksum;
 import io.splashdam.connect.internal.file.read.Fingerprint;
+import io.splashdam.connect.internal.file.read.Marks;
 import io.splashdam.connect.internal.file.read.RecordReader;
 import io.splashdam.connect.internal.file.read.RecordReader.BadHeader;
 import io.splashdam.connect.internal.file.read.RecordSettings;
@@ -15,7 +16,6 @@ import io.splashdam.connect.internal.parse.JsonElements;
 import io.splashdam.pipeline.connector.SourceOutput;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.util.function.Supplier;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,7 @@ final class TextFileReader implements DataFileReader {
             DataFile file,
             FilePosition from,
             boolean readsLastLine,
-            Supplier<String> marks,
+            Marks marks,
             GrowingFiles growing)
             throws IOException {
         TextFile text = TextFile.open(file.location());

@@ -3,6 +3,7 @@ package io.splashdam.connect.internal.file.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.connect.internal.file.data.FilePosition.Content;
+import io.splashdam.connect.internal.file.read.Marks;
 import io.splashdam.connect.internal.file.read.TextFile;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SourceOutput;
@@ -10,19 +11,17 @@ import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.function.Supplier;
 
 /** Reads a data file as one record. */
 final class WholeFileReader implements DataFileReader {
     private final DataFileOptions files;
     private final DataFile file;
     private final boolean isComplete;
-    private final Supplier<String> marks;
+    private final Marks marks;
     private FilePosition position;
 
     /** @param isComplete false if the file may still grow. It is then not read */
-    WholeFileReader(
-            DataFileOptions files, DataFile file, FilePosition from, boolean isComplete, Supplier<String> marks) {
+    WholeFileReader(DataFileOptions files, DataFile file, FilePosition from, boolean isComplete, Marks marks) {
         this.files = files;
         this.file = file;
         this.position = from;
@@ -49,7 +48,7 @@ final class WholeFileReader implements DataFileReader {
         }
         if (fits) {
             byte[] key = file.location().name().getBytes(UTF_8);
-            output.offer(file.name(), SourceRecord.of(key, value).with(LineHeader.ofMark(marks.get())), file::name);
+            output.offer(file.name(), SourceRecord.of(key, value).with(LineHeader.ofMark(marks.next())), file::name);
         } else {
             String reason = "has " + file.size() + " bytes, more than max.record.bytes=" + files.maxRecordBytes();
             output.reject(file.name(), file.name(), value, reason);

@@ -32,6 +32,9 @@ final class FileBuffer {
     private boolean isChanged;
     private @Nullable ContentChecksum checksum;
 
+    /** So many bytes before {@link #at} have been taken, but are not in the checksum yet. */
+    private int unsummedBytes;
+
     /**
      * Creates a buffer, and reads its history from the file.
      *
@@ -56,15 +59,25 @@ final class FileBuffer {
     /** Adds all bytes that are taken from now on to the checksum of the content before {@link #offset}. */
     void continueChecksum(ContentChecksum before) {
         checksum = before;
+        unsummedBytes = 0;
     }
 
     /** Returns the checksum of everything before {@link #offset}, or 0 without {@link #continueChecksum}. */
     long checksum() {
+        updateChecksum();
         return checksum == null ? 0 : checksum.value();
     }
 
     ContentChecksum runningChecksum() {
+        updateChecksum();
         return Objects.requireNonNull(checksum);
+    }
+
+    private void updateChecksum() {
+        if (checksum != null) {
+            checksum.update(bytes, at - unsummedBytes, unsummedBytes);
+        }
+        unsummedBytes = 0;
     }
 
     byte[] bytes() {
@@ -110,9 +123,7 @@ final class FileBuffer {
             earlier = earlier.passing(offset, next, bytes, at);
             nextPieceEnd = Fingerprint.pieceEndAfter(next);
         }
-        if (checksum != null) {
-            checksum.update(bytes, at, to - at);
-        }
+        unsummedBytes += to - at;
         offset = next;
         at = to;
     }
@@ -123,6 +134,7 @@ final class FileBuffer {
         if (checksum != null) {
             checksum = new ContentChecksum();
         }
+        unsummedBytes = 0;
         offset = 0;
         nextPieceEnd = Fingerprint.pieceEndAfter(0);
         at = 0;
@@ -155,6 +167,7 @@ final class FileBuffer {
     }
 
     private void compact() {
+        updateChecksum();
         int dropped = Math.max(0, at - HISTORY_BYTES);
         System.arraycopy(bytes, dropped, bytes, 0, filled - dropped);
         at -= dropped;

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import java.util.zip.ZipException;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,8 @@ public final class RecordReader implements AutoCloseable {
     private final FileBuffer buffer;
     private RecordFormat format;
     private @Nullable TextEncoding encoding;
-    private @Nullable Supplier<String> marks;
+    private @Nullable Marks marks;
+    private LineHeader.@Nullable MarkedLines markedLines;
     private PathFields pathFields = PathFields.NONE;
     private boolean hasColumns;
     private List<String> columns = List.of();
@@ -107,7 +108,8 @@ public final class RecordReader implements AutoCloseable {
     }
 
     /** Lets each record have a {@link LineHeader} with a mark. */
-    public void markWith(Supplier<String> next) {
+    public void markWith(Marks next) {
+        markedLines = new LineHeader.MarkedLines(next.writer(), fileName);
         marks = next;
     }
 
@@ -408,9 +410,15 @@ public final class RecordReader implements AutoCloseable {
         }
         boolean isFirstRow = format.hasColumns() && !hasPassedRow;
         hasPassedRow = true;
-        String name = marks == null ? fileName : LineHeader.marked(marks.get(), fileName);
-        Header header = isFirstRow ? LineHeader.ofFirstRow(name, line) : LineHeader.of(name, line);
-        return new SourceRecord(-1, -1, parsed.key(), parsed.value(), List.of(header));
+        return new SourceRecord(-1, -1, parsed.key(), parsed.value(), List.of(lineHeader(isFirstRow)));
+    }
+
+    private Header lineHeader(boolean isFirstRow) {
+        if (marks != null && marks.nextId() instanceof LongSupplier ids && markedLines != null && !isFirstRow) {
+            return markedLines.of(ids.getAsLong(), line);
+        }
+        String name = marks == null ? fileName : LineHeader.marked(marks.next(), fileName);
+        return isFirstRow ? LineHeader.ofFirstRow(name, line) : LineHeader.of(name, line);
     }
 
     private void take(int end, int lines) {

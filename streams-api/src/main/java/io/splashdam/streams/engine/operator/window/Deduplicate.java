@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator.window;
 import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.DropCounts;
+import io.splashdam.streams.engine.metrics.OperatorMeter;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Output;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Deduplicate implements Operator {
     private final OperatorContext context;
     private final Output output;
+    private final OperatorMeter meter;
     private final EventClock clock;
     private final ForwardedIds forwarded;
     private final Codec<?> keys;
@@ -29,6 +31,7 @@ public final class Deduplicate implements Operator {
     public Deduplicate(OperatorContext context, String store, long periodMs, boolean hasIdHeaders) {
         this.context = context;
         this.output = context.output();
+        this.meter = context.meter();
         this.clock = context.clock();
         this.forwarded = new ForwardedIds(context.store(store), periodMs);
         this.keys = context.storeKeyCodec(store);
@@ -52,7 +55,7 @@ public final class Deduplicate implements Operator {
             reportIfForgotten(in);
             output.forward(in);
         } else {
-            context.meter().count(StepReason.DUPLICATE);
+            meter.count(StepReason.DUPLICATE);
         }
     }
 

@@ -5,6 +5,8 @@ import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.state.store.WindowCursor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +19,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A record arrives at the stream time, or at its timestamp if that is later. Late records are therefore remembered too.
+ * New entries wait in {@link PendingIds} until the commit, so those that expire before it never reach the store.
  * Owned by the task's thread.
  */
 final class ForwardedIds {
-    /** Dropping the expired ids passes all entries on the heap, so it waits for this many new ones. */
-    private static final int MIN_ADDED_PER_DROP = 1_024;
-
     private final RawWindowStore windows;
     private final RawStore entries;
     private final long periodMs;
@@ -33,8 +33,14 @@ final class ForwardedIds {
 
     private boolean hasComparedPeriods;
     private boolean isMarkOutdated;
-    private long addedSinceDrop;
-    private long nextDropMs;
+
+    /** The entries that the store does not have yet, by the ends of their periods. */
+    private final NavigableMap<Long, PendingIds> pending = new TreeMap<>();
+
+    private long pendingBytes;
+
+    /** The table of an expired period, whose memory is used again. */
+    private @Nullable PendingIds spare;
 
     ForwardedIds(RawStore store, long periodMs) {
         this.windows = new RawWindowStore(store);
@@ -51,14 +57,16 @@ final class ForwardedIds {
 
     void advance(long timeMs) {
         windows.advance(timeMs);
-        if (addedSinceDrop >= MIN_ADDED_PER_DROP && streamTimeMs() > nextDropMs) {
-            windows.dropExpired();
-            addedSinceDrop = 0;
-            nextDropMs = endOfWindow(streamTimeMs());
+        while (!pending.isEmpty() && pending.firstKey() < firstRememberedMs()) {
+            PendingIds expired = pending.pollFirstEntry().getValue();
+            pendingBytes -= expired.storedBytes();
+            // A large table would have to be cleared again and again for a few ids.
+            spare = expired.isDense() ? expired.clear() : null;
         }
     }
 
     void flush() {
+        writePending();
         windows.storeStreamTime();
         // The mark is written again and again, because the changelog deletes old records.
         if (isMarkOutdated) {
@@ -76,17 +84,42 @@ final class ForwardedIds {
         if (isInOtherWindow(id, timestampMs, ownEndMs)) {
             return false;
         }
-        int slot = windows.slot(id, 0, id.length, ownEndMs);
-        entries.load();
-        byte[] own = entries.copyOfValue(slot);
+        byte[] own = fetch(id, ownEndMs);
         if (hasCopy(own, timestampMs)) {
             return false;
         }
-        byte[] value = withTimestamp(own, arrivalMs, timestampMs);
-        entries.put(slot, value, 0, value.length);
-        addedSinceDrop++;
+        put(id, ownEndMs, withTimestamp(own, arrivalMs, timestampMs));
         isMarkOutdated = true;
         return true;
+    }
+
+    private byte @Nullable [] fetch(byte[] id, long endMs) {
+        PendingIds ids = pending.get(endMs);
+        byte[] value = ids == null ? null : ids.get(id);
+        return value != null || endMs > windows.endOfLastSegmentMs() ? value : windows.fetch(id, endMs);
+    }
+
+    private void put(byte[] id, long endMs, byte[] value) {
+        PendingIds ids = pending.get(endMs);
+        if (ids == null) {
+            ids = spare != null ? spare : new PendingIds();
+            spare = null;
+            pending.put(endMs, ids);
+        } else {
+            pendingBytes -= ids.storedBytes();
+        }
+        ids.put(id, value);
+        pendingBytes += ids.storedBytes();
+        if (pendingBytes > entries.maxUncommittedBytes()) {
+            // The store is then full, which causes a commit.
+            writePending();
+        }
+    }
+
+    private void writePending() {
+        pending.forEach((endMs, ids) -> ids.writeTo(windows, endMs));
+        pending.clear();
+        pendingBytes = 0;
     }
 
     private void comparePeriods() {
@@ -115,12 +148,12 @@ final class ForwardedIds {
             return isInAnyWindow(id, timestampMs, firstMs);
         }
         // While time is held, records arrive out of order, and later windows have entries too.
-        long lastMs =
-                Math.min(windows.endOfLastSegmentMs(), Math.max(streamTimeMs(), saturatedSum(timestampMs, periodMs)));
+        long lastUsedMs = Math.max(windows.endOfLastSegmentMs(), pending.isEmpty() ? -1 : pending.lastKey());
+        long lastMs = Math.min(lastUsedMs, Math.max(streamTimeMs(), saturatedSum(timestampMs, periodMs)));
         long endMs = firstMs - 1;
         while (endMs < lastMs) {
             endMs = endOfWindow(endMs + 1);
-            if (endMs != ownEndMs && hasCopy(windows.fetch(id, endMs), timestampMs)) {
+            if (endMs != ownEndMs && hasCopy(fetch(id, endMs), timestampMs)) {
                 return true;
             }
         }
@@ -128,6 +161,7 @@ final class ForwardedIds {
     }
 
     private boolean isInAnyWindow(byte[] id, long timestampMs, long firstMs) {
+        writePending();
         try (WindowCursor cursor = windows.fetch(id, firstMs, Long.MAX_VALUE)) {
             while (cursor.next()) {
                 if (hasCopy(cursor.value(), timestampMs)) {

@@ -169,6 +169,9 @@ final class WindowSlots {
         long timestampMs = in.timestampMs();
         if (given != null) {
             addOwn(key, given.start(), given);
+        } else if (own instanceof CalendarWindows calendar) {
+            Window window = calendar.windowOf(timestampMs);
+            addOwn(key, window.start(), window);
         } else if (own != null) {
             own.windowsFor(timestampMs).forEach((start, window) -> addOwn(key, start, window));
         } else if (startMs < 0) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.serde.RoundTripTest.Status;
 import io.splashdam.streams.serde.RoundTripTest.Times;
 import java.io.IOException;
@@ -19,16 +20,18 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.StringJoiner;
 import org.apache.kafka.common.serialization.Serde;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares {@link FlatRecordReader} and {@link FlatRecordWriter} with Jackson's general code, which a given mapper uses. */
-class FlatRecordsTest {
+/** Compares {@link PlainRecordReader} and {@link PlainRecordWriter} with Jackson's general code, which a given mapper uses. */
+class PlainRecordsTest {
     /** Each character is a byte. Most values are tried with and without quotes. */
     private static final String[] VALUES =
             ("null true false True nul 0 -0 7 -7 07 +7 - 1.0 -0.0 1.50 1. .5 00.5 1.5.2 1e3 NaN"
@@ -72,6 +75,10 @@ class FlatRecordsTest {
         }
     }
 
+    record Nested(Boxes boxes, List<Others> others, List<List<Integer>> numbers, List<Instant> times, Inner inner) {}
+
+    record Inner(Primitives primitives, String text) {}
+
     private final long seed = Long.getLong("seed", 1);
     private final int rounds = Integer.getInteger("rounds", 1_500);
     private final Random random = new Random(seed);
@@ -79,14 +86,14 @@ class FlatRecordsTest {
     private final ObjectMapper mapper = JsonSerde.newMapper();
 
     @ParameterizedTest
-    @ValueSource(classes = {Primitives.class, Boxes.class, Others.class, Named.class, Times.class})
+    @ValueSource(classes = {Primitives.class, Boxes.class, Others.class, Named.class, Times.class, Inner.class})
     void writtenBytesAreThoseOfJackson(Class<?> type) throws IOException {
         int flat = 0;
         for (int round = 0; round < rounds; round++) {
             Object value = values.of(type);
             var sink = new ByteSink(1);
             sink.writeByte('[');
-            boolean isWritten = FlatRecordWriter.of(type).write(value, sink);
+            boolean isWritten = PlainRecordWriter.of(type).write(value, sink);
             assertThat(new String(sink.array(), 0, sink.size(), ISO_8859_1))
                     .as("-Dseed=%d", seed)
                     .isEqualTo("[" + (isWritten ? new String(mapper.writeValueAsBytes(value), ISO_8859_1) : ""));
@@ -96,7 +103,7 @@ class FlatRecordsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Primitives.class, Boxes.class, Others.class, Named.class, Times.class})
+    @ValueSource(classes = {Primitives.class, Boxes.class, Others.class, Named.class, Times.class, Nested.class})
     void valuesAndKeysAreReadAndRefusedAsByJackson(Class<?> type) {
         JsonSerde<?> quick = JsonSerde.of(type);
         JsonSerde<?> general = JsonSerde.of(type, mapper);
@@ -120,6 +127,72 @@ class FlatRecordsTest {
     }
 
     @Test
+    void nestedRecordsAndListsNeedNoParser() throws IOException {
+        String json =
+                "{'x':{'y':[1,{},[]]},'boxes':{'id':1},'others':[],'numbers':[[1, 2],null],'times':['1970-01-01T00:00:00Z']}";
+        assertThat(read(Nested.class, json))
+                .isEqualTo(new Nested(
+                        new Boxes(1, null, null, null),
+                        List.of(),
+                        Arrays.asList(List.of(1, 2), null),
+                        List.of(Instant.EPOCH),
+                        null));
+    }
+
+    @Test
+    void nestedValuesWithOneChangeAreReadAndRefusedAsByJackson() throws IOException {
+        JsonSerde<?> quick = JsonSerde.of(Nested.class);
+        JsonSerde<?> general = JsonSerde.of(Nested.class, mapper);
+        int plain = 0;
+        for (int round = 0; round < rounds; round++) {
+            int changed = random.nextInt(6);
+            String json = "{"
+                    + String.join(
+                            ",",
+                            field("x", changed == 0 ? randomStructure(3) : "{}"),
+                            field("boxes", changed == 1 ? randomObject(Boxes.class) : "null"),
+                            field(
+                                    "numbers",
+                                    changed == 2
+                                            ? randomStructure(2)
+                                            : "[[" + (changed == 3 ? randomValue() : "") + "]]"),
+                            field("times", changed == 4 ? "[" + randomValue() + "]" : "[]"),
+                            field("others", changed == 5 ? "[" + randomObject(Others.class) + ",null]" : "null"))
+                    + "}";
+            json = random.nextInt(8) == 0 ? damaged(json) : json;
+            assertThat(result(quick, json)).as("%s, -Dseed=%d", json, seed).isEqualTo(result(general, json));
+            plain += readAhead(Nested.class, json) == null ? 0 : 1;
+        }
+        assertThat(plain).isGreaterThan(rounds / 10);
+    }
+
+    @Test
+    void onlyRecordsWithoutCodeInTheirConstructorsAreReadAhead() {
+        record Owner(List<Named> named) {}
+
+        assertThat(readAhead(Boxes.class, "{\"id\":1}")).isEqualTo(new Boxes(1, null, null, null));
+        assertThat(readAhead(Boxes.class, "{\"id\":\"one\"}")).isNull();
+        assertThat(readAhead(Named.class, "{\"id\":1}")).isNull();
+        assertThat(readAhead(Owner.class, "{\"named\":[{\"id\":1}]}")).isNull();
+    }
+
+    private static Object readAhead(Class<?> type, String json) {
+        byte[] bytes = json.getBytes(ISO_8859_1);
+        return Codecs.forTopic(JsonSerde.of(type), "t").deserializeAhead(bytes, 0, bytes.length);
+    }
+
+    private String randomStructure(int depth) {
+        boolean isObject = random.nextBoolean();
+        var elements = new StringJoiner(values.oneOf(",", ", "), isObject ? "{" : "[", isObject ? "}" : "]");
+        for (int left = random.nextInt(3); left > 0; left--) {
+            String element =
+                    depth > 1 && random.nextBoolean() ? randomStructure(depth - 1) : values.oneOf("1", randomValue());
+            elements.add(isObject ? field(values.oneOf(NAMES), element) : element);
+        }
+        return elements.toString();
+    }
+
+    @Test
     void jsonWithEverNewNamesIsStillRead() {
         record Sparse(int id) {}
 
@@ -131,15 +204,19 @@ class FlatRecordsTest {
 
     @Test
     void recordsWithFurtherRulesAreLeftToJackson() {
-        record Nested(Boxes boxes) {}
+        record Recursive(Recursive next) {}
+
+        record Box<T>(T content) {}
+
+        record Generic(Box<String> box) {}
 
         record Annotated(Status status) {}
 
         record Formatted(@JsonFormat(pattern = "yyyyMMdd") LocalDate day) {}
 
-        for (Class<?> type : List.of(Nested.class, Annotated.class, Formatted.class, Size.class)) {
-            assertThat(FlatRecordReader.of(type)).isNull();
-            assertThat(FlatRecordWriter.of(type)).isNull();
+        for (Class<?> type : List.of(Recursive.class, Generic.class, Annotated.class, Formatted.class, Size.class)) {
+            assertThat(PlainRecordReader.of(type)).isNull();
+            assertThat(PlainRecordWriter.of(type)).isNull();
         }
     }
 
@@ -184,7 +261,7 @@ class FlatRecordsTest {
 
     private static Object read(Class<?> type, String json) throws IOException {
         byte[] bytes = json.replace('\'', '"').getBytes(UTF_8);
-        return FlatRecordReader.of(type).read(bytes, 0, bytes.length);
+        return PlainRecordReader.of(type).read(bytes, 0, bytes.length);
     }
 
     private static Object result(Serde<?> serde, String json) {

@@ -3,7 +3,6 @@ package io.splashdam.streams.serde;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializer;
@@ -13,6 +12,7 @@ import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -21,19 +21,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a record of scalars without a generator of Jackson (ADR 204). It either writes the bytes of the default mapper, or it
+ * Writes a record of scalars and other such records without a generator of Jackson (ADR 204). It either writes the bytes of the default mapper, or it
  * writes nothing and leaves the record to that mapper. Thread-safe.
  */
-final class FlatRecordWriter {
+final class PlainRecordWriter {
     /** The JSON of these classes is the result of {@code toString}. */
     private static final Set<Class<?>> UNQUOTED =
             Set.of(Integer.class, Long.class, Double.class, BigDecimal.class, Boolean.class);
 
-    private static final ClassValue<Optional<FlatRecordWriter>> WRITERS = new ClassValue<>() {
+    private static final ClassValue<Optional<PlainRecordWriter>> WRITERS = new ClassValue<>() {
         @Override
-        protected Optional<FlatRecordWriter> computeValue(Class<?> type) {
+        protected Optional<PlainRecordWriter> computeValue(Class<?> type) {
             try {
-                return Optional.ofNullable(type.isRecord() ? create(type, JsonSerde.DEFAULT_MAPPER) : null);
+                return Optional.ofNullable(create(type, Set.of()));
             } catch (IOException | RuntimeException e) {
                 // The mapper reports this for each value.
                 return Optional.empty();
@@ -45,26 +45,33 @@ final class FlatRecordWriter {
 
     /**
      * @param start the separator, the name and the colon
-     * @param toText returns the text that has to be quoted, or is null for a number or a boolean
+     * @param toText returns the text that has to be quoted, or is null for a number, a boolean or a record
      */
     // Components are never compared.
     @SuppressWarnings("ArrayRecordComponent")
     private record Component(
             byte[] start,
             BeanPropertyWriter accessor,
-            @Nullable Function<Object, String> toText) {}
+            @Nullable Function<Object, String> toText,
+            @Nullable PlainRecordWriter nested) {}
 
-    private FlatRecordWriter(List<Component> components) {
+    private PlainRecordWriter(List<Component> components) {
         this.components = components.toArray(Component[]::new);
     }
 
-    /** Returns null unless the class is a record of scalars. */
-    static @Nullable FlatRecordWriter of(Class<?> type) {
+    /** Returns null unless the class is such a record. */
+    static @Nullable PlainRecordWriter of(Class<?> type) {
         return WRITERS.get(type).orElse(null);
     }
 
-    private static @Nullable FlatRecordWriter create(Class<?> type, ObjectMapper mapper) throws IOException {
-        SerializerProvider provider = mapper.getSerializerProviderInstance();
+    /** @param outer the records that contain this one. A recursive record is left to Jackson, which limits its depth */
+    private static @Nullable PlainRecordWriter create(Class<?> type, Set<Class<?>> outer) throws IOException {
+        if (!type.isRecord() || outer.contains(type)) {
+            return null;
+        }
+        Set<Class<?>> owners = new HashSet<>(outer);
+        owners.add(type);
+        SerializerProvider provider = JsonSerde.DEFAULT_MAPPER.getSerializerProviderInstance();
         // A serializer that also names the type has another class.
         JsonSerializer<?> root = provider.findTypedValueSerializer(type, true, null);
         if (root.getClass() != BeanSerializer.class
@@ -78,13 +85,14 @@ final class FlatRecordWriter {
                     .wrap()
                     .returnType();
             Function<Object, String> toText = textOf(declared, provider.findValueSerializer(declared, accessor));
-            if ((toText == null && !UNQUOTED.contains(declared)) || !isPlain(accessor.getName())) {
+            PlainRecordWriter nested = accessor.getTypeSerializer() == null ? create(declared, owners) : null;
+            if ((toText == null && nested == null && !UNQUOTED.contains(declared)) || !isPlain(accessor.getName())) {
                 return null;
             }
             String start = (components.isEmpty() ? "{\"" : ",\"") + accessor.getName() + "\":";
-            components.add(new Component(start.getBytes(UTF_8), accessor, toText));
+            components.add(new Component(start.getBytes(UTF_8), accessor, toText, nested));
         }
-        return components.isEmpty() ? null : new FlatRecordWriter(components);
+        return components.isEmpty() ? null : new PlainRecordWriter(components);
     }
 
     private static @Nullable Function<Object, String> textOf(Class<?> type, JsonSerializer<?> serializer) {
@@ -114,6 +122,9 @@ final class FlatRecordWriter {
         into.write(component.start, 0, component.start.length);
         try {
             Object value = component.accessor.get(record);
+            if (value != null && component.nested != null) {
+                return component.nested.write(value, into);
+            }
             return value == null || component.toText == null
                     ? writeUnquoted(value, into)
                     : writeQuoted(component.toText.apply(value), into);

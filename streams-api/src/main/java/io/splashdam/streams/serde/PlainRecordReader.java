@@ -1,0 +1,201 @@
+package io.splashdam.streams.serde;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a record of {@linkplain PlainValue scalars, records and lists} from {@linkplain PlainJsonCursor plain JSON}, without a parser of Jackson
+ * (ADR 204). It either has the result of the default mapper, or it has none and leaves the JSON to that mapper. Thread-safe.
+ */
+final class PlainRecordReader {
+    /** This is below Jackson's limits for the length of a name or a text. */
+    private static final int MAX_JSON_BYTES = 32 * 1024;
+
+    /** JSON with a further name is left to Jackson. */
+    private static final int MAX_NAMES = 128;
+
+    private static final int MAX_COMPONENTS = Long.SIZE;
+    private static final int UNKNOWN = -1;
+
+    /** Short names are compared as two numbers if their arrays have so many bytes (KeyBytesBenchmark). */
+    private static final int NAME_ARRAY_BYTES = 2 * Long.BYTES;
+
+    private static final ClassValue<Optional<PlainRecordReader>> READERS = new ClassValue<>() {
+        @Override
+        protected Optional<PlainRecordReader> computeValue(Class<?> type) {
+            return Optional.ofNullable(create(type, Set.of()));
+        }
+    };
+
+    private final RecordReader rules;
+    private final PlainValue[] types;
+    private final boolean hasDoubles;
+    private final Class<?> type;
+
+    /** Null until it is needed. Several threads may compute it, with equal results. */
+    private @Nullable Boolean runsUserCode;
+
+    /** The names that have occurred, in the order of their first occurrence. A new name replaces the array. */
+    private volatile Name[] names = {};
+
+    /** @param component the index of the component, or {@link #UNKNOWN} */
+    // Names are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Name(byte[] quoted, int length, int component) {}
+
+    private PlainRecordReader(Class<?> type, RecordReader rules, List<PlainValue> types) {
+        this.type = type;
+        this.rules = rules;
+        this.types = types.toArray(PlainValue[]::new);
+        this.hasDoubles = types.stream().anyMatch(PlainValue::hasDoubles);
+    }
+
+    /** Returns null unless the class is a record of plain values. */
+    static @Nullable PlainRecordReader of(Class<?> type) {
+        return READERS.get(type).orElse(null);
+    }
+
+    /** @param outer the records that contain this one. A recursive record is left to Jackson, which limits its depth */
+    static @Nullable PlainRecordReader create(Class<?> type, Set<Class<?>> outer) {
+        if (!type.isRecord() || outer.contains(type)) {
+            return null;
+        }
+        ObjectMapper mapper = JsonSerde.DEFAULT_MAPPER;
+        DeserializationContext context = ((DefaultDeserializationContext) mapper.getDeserializationContext())
+                .createDummyInstance(mapper.getDeserializationConfig());
+        try {
+            RecordReader rules =
+                    context.findRootValueDeserializer(mapper.constructType(type)) instanceof CheckedFields checked
+                            ? checked.shortcut(context.getConfig())
+                            : null;
+            if (rules == null || rules.components().size() > MAX_COMPONENTS) {
+                return null;
+            }
+            Set<Class<?>> owners = new HashSet<>(outer);
+            owners.add(type);
+            List<PlainValue> types = new ArrayList<>();
+            for (SettableBeanProperty component : rules.components()) {
+                PlainValue plain = PlainValue.of(component, component.getType(), owners, context);
+                if (plain == null) {
+                    return null;
+                }
+                types.add(plain);
+            }
+            return new PlainRecordReader(type, rules, types);
+        } catch (IOException | RuntimeException e) {
+            // The mapper reports this for each value.
+            return null;
+        }
+    }
+
+    /** Returns false if the constructors of the record and of those in it only assign their fields. */
+    boolean runsUserCode() {
+        Boolean known = runsUserCode;
+        if (known == null) {
+            known = !RecordConstructors.onlyAssignFields(type)
+                    || Stream.of(types).anyMatch(PlainValue::runsUserCode);
+            runsUserCode = known;
+        }
+        return known;
+    }
+
+    /** Returns true if the record contains neither records nor lists. */
+    boolean isFlat() {
+        return Stream.of(types).allMatch(PlainValue::isScalar);
+    }
+
+    /** Returns true if a number may be rounded, which a key {@linkplain ExactDoubles must not be}. */
+    boolean hasDoubles() {
+        return hasDoubles;
+    }
+
+    /**
+     * Returns null if the JSON is left to Jackson.
+     *
+     * @throws IOException if only Jackson's general code can read the JSON, or explain the failure
+     */
+    @Nullable
+    Object read(byte[] bytes, int at, int length) throws IOException {
+        var in = new PlainJsonCursor(bytes, at, length);
+        Object record = length > MAX_JSON_BYTES ? null : read(in);
+        return in.isAtEnd() ? record : null;
+    }
+
+    /** Reads the next object, like {@link #read(byte[], int, int)}. */
+    @Nullable
+    Object read(PlainJsonCursor in) throws IOException {
+        if (!in.skip('{')) {
+            return null;
+        }
+        var values = new Object[types.length];
+        long present = 0;
+        int name = -1;
+        do {
+            name = readName(in, name + 1);
+            if (name < 0 || !in.skip(':')) {
+                return null;
+            }
+            int component = names[name].component;
+            if (component == UNKNOWN) {
+                if (!in.skipValue()) {
+                    return null;
+                }
+                continue;
+            }
+            Object value = types[component].read(in);
+            if (value == PlainValue.NOT_PLAIN || (present & 1L << component) != 0) {
+                return null;
+            }
+            values[component] = value;
+            present |= 1L << component;
+        } while (in.skip(','));
+        boolean isComplete = Long.bitCount(present) == values.length || mayLackRest(present);
+        return isComplete && in.skip('}') ? rules.create(values) : null;
+    }
+
+    /** Returns the index in {@link #names}, or -1. The search begins with the name that usually comes next. */
+    private int readName(PlainJsonCursor in, int expected) throws IOException {
+        Name[] known = names;
+        for (int i = expected; i < expected + known.length; i++) {
+            int index = i < known.length ? i : i - known.length;
+            if (in.skip(known[index].quoted, known[index].length)) {
+                return index;
+            }
+        }
+        return known.length < MAX_NAMES && in.next() && in.isText() ? addName(in.text()) : -1;
+    }
+
+    /** Synchronized, so that no name is lost whose index another thread uses. Two threads may add the same name. */
+    private synchronized int addName(String text) throws IOException {
+        Integer component = rules.indexOf(text);
+        Name[] more = Arrays.copyOf(names, names.length + 1);
+        byte[] quoted = ('"' + text + '"').getBytes(UTF_8);
+        byte[] padded = Arrays.copyOf(quoted, Math.max(quoted.length, NAME_ARRAY_BYTES));
+        more[names.length] = new Name(padded, quoted.length, component == null ? UNKNOWN : component);
+        names = more;
+        return more.length - 1;
+    }
+
+    /** A missing primitive is left to Jackson, because it is 0 only in stored values. */
+    private boolean mayLackRest(long present) {
+        for (int component = 0; component < types.length; component++) {
+            if ((present & 1L << component) == 0 && !rules.mayLack(component, true)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
