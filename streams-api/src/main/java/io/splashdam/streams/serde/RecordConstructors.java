@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LoadInstruction;
@@ -12,13 +13,14 @@ import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.RecordComponent;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Examines the canonical constructors of records in their class files, because reflection does not show what they do. */
 final class RecordConstructors {
     private RecordConstructors() {}
 
-    /** Returns true if the constructor has no statements of its own. Returns false if the class file cannot be read. */
+    /** Returns true if the constructor has no statements of its own, and the class has no static initializer. Returns false if the class file cannot be read. */
     static boolean onlyAssignFields(Class<?> record) {
         var canonical = MethodTypeDesc.of(
                 ConstantDescs.CD_void,
@@ -28,8 +30,11 @@ final class RecordConstructors {
                         .toList());
         try (InputStream file =
                 record.getResourceAsStream("/" + record.getName().replace('.', '/') + ".class")) {
-            return file != null
-                    && ClassFile.of().parse(file.readAllBytes()).methods().stream()
+            List<MethodModel> methods = file == null
+                    ? List.of()
+                    : ClassFile.of().parse(file.readAllBytes()).methods();
+            return methods.stream().noneMatch(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME))
+                    && methods.stream()
                             .filter(method -> method.methodName().equalsString(ConstantDescs.INIT_NAME))
                             .filter(method -> method.methodTypeSymbol().equals(canonical))
                             .flatMap(method -> method.code().stream())

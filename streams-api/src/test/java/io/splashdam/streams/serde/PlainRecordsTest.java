@@ -167,11 +167,16 @@ class PlainRecordsTest {
     }
 
     @Test
-    void onlyRecordsWithoutCodeInTheirConstructorsAreReadAhead() {
+    void onlyRecordsWithoutCodeOfTheirOwnAreReadAhead() {
         record Owner(List<Named> named) {}
+
+        record Initialized(int id) {
+            static final List<Integer> IDS = new ArrayList<>();
+        }
 
         assertThat(readAhead(Boxes.class, "{\"id\":1}")).isEqualTo(new Boxes(1, null, null, null));
         assertThat(readAhead(Boxes.class, "{\"id\":\"one\"}")).isNull();
+        assertThat(readAhead(Initialized.class, "{\"id\":1}")).isNull();
         assertThat(readAhead(Named.class, "{\"id\":1}")).isNull();
         assertThat(readAhead(Owner.class, "{\"named\":[{\"id\":1}]}")).isNull();
     }

@@ -37,7 +37,8 @@ import org.slf4j.Logger;
 public final class InputContext implements PartitionClock.WallClock {
     private static final Logger log = EscapingLogger.of(InputContext.class);
     private static final int MAX_SPARE_BATCHES = 8;
-    private static final int LARGE_BATCH_BYTES = 64 << 10;
+    private static final int MIN_SPARE_BYTES = 64 << 10;
+    private static final int MAX_SPARE_BYTES = 1 << 20;
     private static final long REPORT_INTERVAL_MS = 10_000;
 
     /** Large batches that have been processed, whose memory is used again. */
@@ -271,18 +272,18 @@ public final class InputContext implements PartitionClock.WallClock {
 
     /** Returns a copy that stays valid when the source reuses a batch. */
     SourceBatch copy(SourceBatch batch, long round) {
-        SourceBatch copy = isLarge(batch) && !spare.isEmpty() ? spare.pop() : new SourceBatch();
+        SourceBatch copy = isReusable(batch) && !spare.isEmpty() ? spare.pop() : new SourceBatch();
         copy.copyFrom(batch, round);
         return copy;
     }
 
     void recycle(SourceBatch batch) {
-        if (spare.size() < MAX_SPARE_BATCHES && isLarge(batch)) {
+        if (spare.size() < MAX_SPARE_BATCHES && isReusable(batch)) {
             spare.push(batch);
         }
     }
 
-    private static boolean isLarge(SourceBatch batch) {
-        return batch.records().isFull() || batch.bytes() >= LARGE_BATCH_BYTES;
+    private static boolean isReusable(SourceBatch batch) {
+        return batch.records().isFull() || (batch.bytes() >= MIN_SPARE_BYTES && batch.bytes() <= MAX_SPARE_BYTES);
     }
 }

@@ -77,7 +77,7 @@ public final class TaskInput {
     /** The reason why {@link #next} cannot be processed. It is reported when it is that record's turn. */
     private @Nullable Exception failure;
 
-    /** True if the value of the last processed record was deserialized. */
+    /** True if the value of the last processed or scanned record was deserialized. */
     private boolean hasReadValue;
 
     private long partitionTimeMs = TaskProgress.NONE;
@@ -174,10 +174,13 @@ public final class TaskInput {
         return read(block, index, partition, offset);
     }
 
-    /** Returns the codec of the values if all of them are deserialized, or if the last one was. Returns null otherwise. */
+    /**
+     * Returns the codec of the values if the last one was deserialized, and null otherwise. That first use has let the codec examine and
+     * initialize its classes on the task's thread.
+     */
     public @Nullable Codec<?> usedValueCodec() {
         boolean isPlain = format.hasValues() && !format.hasChanges();
-        return isPlain && (decoder.isEager() || hasReadValue) ? format.value() : null;
+        return isPlain && hasReadValue ? format.value() : null;
     }
 
     /** Returns false if no operator reads the values. */
@@ -241,6 +244,7 @@ public final class TaskInput {
         wrap(batch, index);
         try {
             Row row = prepare();
+            hasReadValue = raw.value().object() != null;
             return row == null ? TaskProgress.NONE : row.timestampMs();
         } catch (Exception e) {
             if (SerdeOutage.in(e) != null) {

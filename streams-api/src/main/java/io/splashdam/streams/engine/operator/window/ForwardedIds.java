@@ -100,6 +100,10 @@ final class ForwardedIds {
     }
 
     private void put(byte[] id, long endMs, byte[] value) {
+        if (pending.isEmpty()) {
+            // A commit may skip the flush of an operator whose stores are unchanged.
+            storeMark();
+        }
         PendingIds ids = pending.get(endMs);
         if (ids == null) {
             ids = spare != null ? spare : new PendingIds();

@@ -20,6 +20,9 @@ final class PendingIds {
     /** The size of an entry in the cache of a store, without its id and value. */
     private static final int STORED_ENTRY_BYTES = 72;
 
+    /** The size of a new table. With a short period, most tables have few entries. */
+    private static final int FIRST_BYTES = 640;
+
     private final ByteSink arena = new ByteSink(256);
     private int[] table = new int[16];
     private int[] starts = new int[table.length + 1];
@@ -76,9 +79,9 @@ final class PendingIds {
         }
     }
 
-    /** Returns the size that the entries will have in the cache of a store. It exceeds their present size. */
+    /** Returns about the size that the entries have here, or will have in the cache of a store if that is more. */
     long storedBytes() {
-        return arena.size() + (long) count * STORED_ENTRY_BYTES;
+        return FIRST_BYTES + arena.size() + (long) count * STORED_ENTRY_BYTES;
     }
 
     /** Puts all entries into a store, in the order in which they were added. */
