@@ -55,6 +55,7 @@ import picocli.CommandLine.Spec;
             "'streams' includes none of the last three, and 'all' does not include flink. perf/README.md describes them.",
             "'pipeline' runs the first pipeline and the demo beside Flink, and cannot be combined with other workloads.",
             "Its parts are pipeline-sums, pipeline-revenue and pipeline-delays, each also with -heap or -rocksdb for Flink's state.",
+            "`general` runs three further pipelines in the same way: general-visits, general-payments and general-accounts.",
             "The exit code is 1 if a workload has failed. The results of all others are still reported."
         })
 final class CompareCommand implements Callable<Integer> {

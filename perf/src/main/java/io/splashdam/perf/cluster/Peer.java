@@ -22,7 +22,16 @@ public enum Peer {
             "org.apache.flink:flink-clients:" + versionInPom("flink"),
             "org.apache.flink:flink-connector-files:" + versionInPom("flink"),
             "org.apache.flink:flink-csv:" + versionInPom("flink"),
-            "org.apache.flink:flink-statebackend-rocksdb:" + versionInPom("flink"));
+            "org.apache.flink:flink-statebackend-rocksdb:" + versionInPom("flink")),
+    /** Has jars of its own, because Hadoop would delay the start of the other programs. */
+    FLINK_WITH_PARQUET(
+            "Flink",
+            "org.apache.flink:flink-clients:" + versionInPom("flink"),
+            "org.apache.flink:flink-connector-files:" + versionInPom("flink"),
+            "org.apache.flink:flink-parquet:" + versionInPom("flink"),
+            "org.apache.flink:flink-table-runtime:" + versionInPom("flink"),
+            "org.apache.hadoop:hadoop-client-api:" + versionInPom("hadoop"),
+            "org.apache.hadoop:hadoop-client-runtime:" + versionInPom("hadoop"));
 
     private static final String KAFKA_VERSION = "4.4.0";
 

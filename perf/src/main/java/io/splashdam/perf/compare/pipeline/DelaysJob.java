@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,7 @@ final class DelaysJob implements PipelineJob {
     private record AirportDay(String airport, LocalDate day) {}
 
     @Override
-    public String name() {
+    public String id() {
         return "delays";
     }
 
@@ -52,6 +51,11 @@ final class DelaysJob implements PipelineJob {
     }
 
     /** The class is on the class path of the command {@code splashdam}, but not on that of this module. */
+    @Override
+    public @Nullable String splashdamSource() {
+        return null;
+    }
+
     @Override
     public List<String> splashdamProgram() {
         return List.of("io.splashdam.samples.delays.Delays", "--close-windows");
@@ -106,18 +110,7 @@ final class DelaysJob implements PipelineJob {
 
     @Override
     public List<String> results(Path directory) throws IOException {
-        List<String> lines = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(directory.resolve("ranking"))) {
-            for (Path file : files.filter(DelaysJob::isFinished).toList()) {
-                lines.addAll(Files.readAllLines(file));
-            }
-        }
-        return lines;
-    }
-
-    private static boolean isFinished(Path file) {
-        String name = String.valueOf(file.getFileName());
-        return Files.isRegularFile(file) && !name.startsWith(".") && !name.endsWith(".tmp");
+        return PipelineJob.linesIn(directory.resolve("ranking"));
     }
 
     /** Calculates the expected rankings from flights that are sorted by time. */

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Runs the first pipeline and the demo beside Flink. In each round, Splashdam runs once, and Flink once for each kind of state.
+ * Runs whole pipelines beside Flink. In each round, Splashdam runs once, and Flink once for each kind of state.
  * The workloads of a pipeline therefore share Splashdam's values. Used once, by one thread.
  */
 public final class PipelineComparison {
@@ -61,14 +61,18 @@ public final class PipelineComparison {
      * @param listener receives an incomplete report after each pipeline
      */
     public Report run(List<String> words, Consumer<Report> listener) throws IOException, InterruptedException {
-        Programs programs = Programs.prepare(bench);
+
         Map<PipelineJob, List<PipelineWorkload>> byJob = PipelineWorkload.ALL.stream()
                 .filter(workload -> words.stream().anyMatch(workload::isSelectedBy))
                 .collect(Collectors.groupingBy(PipelineWorkload::job, LinkedHashMap::new, Collectors.toList()));
         for (var selected : byJob.entrySet()) {
             PipelineJob job = selected.getKey();
-            bench.progress().printf(Locale.ROOT, "generating %,d rows for %s%n", rows, job.name());
+            Programs programs = Programs.prepare(job, bench);
+            bench.progress().printf(Locale.ROOT, "generating %,d rows for %s%n", rows, job.id());
             JobInput input = JobInput.generate(job, rows, bench.workspace().newDirectory("input"));
+            if (job.needsConversion()) {
+                ProgramRun.runIn(input.directory(), programs.conversion(), bench.workspace());
+            }
             compare(input, selected.getValue(), programs);
             Workspace.delete(input.directory());
             listener.accept(report(false));
@@ -81,14 +85,18 @@ public final class PipelineComparison {
         Map<PipelineWorkload, Tally> tallies = new LinkedHashMap<>();
         workloads.forEach(each -> tallies.put(each, new Tally(each.name(), each.title(), "rows", true, true)));
         String size = String.format(Locale.ROOT, "%,d rows, %.0f MB", rows, Footprint.diskMb(input.directory()));
-        var ours = new Contestant(SPLASHDAM, true, programs.splashdam(input.job()), size + ", default settings");
+        var ours = new Contestant(SPLASHDAM, true, programs.splashdam(), size + ", default settings");
         for (int round = 1; round <= run.pairs(); round++) {
-            String label = input.job().name() + " " + round + "/" + run.pairs();
+            String label = input.job().id() + " " + round + "/" + run.pairs();
             turn(ours, input, tallies.values(), label);
             for (var each : tallies.entrySet()) {
                 String state = each.getKey().state().backend;
                 String settings = size + ", state.backend.type=" + state + ", a checkpoint each second";
-                var flink = new Contestant(FLINK + " with " + state, false, programs.flink(each.getKey()), settings);
+                var flink = new Contestant(
+                        FLINK + " with " + state,
+                        false,
+                        programs.flink(each.getKey().state()),
+                        settings);
                 turn(flink, input, List.of(each.getValue()), label);
             }
         }

@@ -6,18 +6,21 @@ import java.util.stream.Stream;
 
 /** Compares one pipeline with Flink, for one kind of Flink's state. */
 record PipelineWorkload(PipelineJob job, FlinkState state) {
-    /** Selects all workloads of this kind. */
-    static final String PREFIX = "pipeline";
-
     /** All workloads, in the order in which they run. */
-    static final List<PipelineWorkload> ALL = Stream.of(
-                    RevenueJob.WITHOUT_WINDOWS, RevenueJob.WITH_WINDOWS, new DelaysJob())
-            .flatMap(job -> Stream.of(FlinkState.values()).map(state -> new PipelineWorkload(job, state)))
+    static final List<PipelineWorkload> ALL = Stream.concat(
+                    Stream.of(RevenueJob.WITHOUT_WINDOWS, RevenueJob.WITH_WINDOWS, new DelaysJob())
+                            .flatMap(job ->
+                                    Stream.of(FlinkState.values()).map(state -> new PipelineWorkload(job, state))),
+                    Stream.of(
+                            new PipelineWorkload(GeneralJob.VISITS, FlinkState.HEAP),
+                            new PipelineWorkload(GeneralJob.PAYMENTS, FlinkState.HEAP),
+                            new PipelineWorkload(GeneralJob.ACCOUNTS, FlinkState.ROCKSDB)))
             .toList();
 
-    /** Returns a name such as {@code pipeline-revenue-heap}. */
+    /** Returns a name such as {@code pipeline-revenue-heap} or {@code general-visits-heap}. */
     String name() {
-        return PREFIX + "-" + job.name() + "-" + state.name().toLowerCase(Locale.ROOT);
+        return (job instanceof GeneralJob ? "general-" : "pipeline-") + job.id() + "-"
+                + state.name().toLowerCase(Locale.ROOT);
     }
 
     String title() {

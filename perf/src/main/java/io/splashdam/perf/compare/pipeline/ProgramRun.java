@@ -53,6 +53,15 @@ final class ProgramRun {
         }
     }
 
+    /** Runs a program that prepares a directory. */
+    static void runIn(Path directory, List<String> arguments, Workspace workspace)
+            throws IOException, InterruptedException {
+        List<String> command = JavaProgram.java();
+        command.addAll(arguments);
+        Path output = workspace.newDirectory("run").resolve("output");
+        run(new ProcessBuilder(command).directory(directory.toFile()), output, workspace);
+    }
+
     private static Map<Metric, Double> run(ProcessBuilder builder, Path output, Workspace workspace)
             throws IOException, InterruptedException {
         long startNs = System.nanoTime();

@@ -1,6 +1,5 @@
 package io.splashdam.perf.compare.pipeline;
 
-import io.splashdam.perf.cluster.Peer;
 import io.splashdam.perf.cluster.SourceResource;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.compare.Bench;
@@ -12,26 +11,22 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds the compiled programs of both sides, and provides the arguments of {@code java} that run them. */
-record Programs(String splashdamClassPath, String flinkClassPath) {
-    private static final String FLINK_MAIN = "FlinkPipelines";
-
+/** Holds the compiled programs of both sides for a job, and provides the arguments of {@code java} that run them. */
+record Programs(PipelineJob job, String splashdamClassPath, String flinkClassPath) {
     /** Downloads Flink unless it is in the cache, and compiles the programs. */
-    static Programs prepare(Bench bench) throws IOException {
+    static Programs prepare(PipelineJob job, Bench bench) throws IOException {
         List<Path> ourJars = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .map(entry -> Path.of(entry).toAbsolutePath())
                 .toList();
-        List<Path> flinkJars = new ArrayList<>(bench.jars().apply(Peer.FLINK_WITH_FILES));
+        List<Path> flinkJars = new ArrayList<>(bench.jars().apply(job.flink()));
         // Both sides write to SQLite with the same driver.
         ourJars.stream()
                 .filter(jar -> String.valueOf(jar.getFileName()).startsWith("sqlite-jdbc"))
                 .forEach(flinkJars::add);
         return new Programs(
-                compile(
-                        List.of(RevenueJob.WITHOUT_WINDOWS.source(), RevenueJob.WITH_WINDOWS.source()),
-                        ourJars,
-                        bench.workspace()),
-                compile(List.of(FLINK_MAIN + ".java"), flinkJars, bench.workspace()));
+                job,
+                compile(Stream.ofNullable(job.splashdamSource()).toList(), ourJars, bench.workspace()),
+                compile(List.of("FlinkJob.java", job.flinkSource()), flinkJars, bench.workspace()));
     }
 
     /** Returns the class path of the programs. */
@@ -46,13 +41,26 @@ record Programs(String splashdamClassPath, String flinkClassPath) {
         return classPath;
     }
 
-    List<String> splashdam(PipelineJob job) {
-        List<String> arguments = new ArrayList<>(List.of("-cp", splashdamClassPath));
-        arguments.addAll(job.splashdamProgram());
-        return arguments;
+    List<String> splashdam() {
+        return arguments(splashdamClassPath, job.splashdamProgram());
     }
 
-    List<String> flink(PipelineWorkload workload) {
-        return List.of("-cp", flinkClassPath, FLINK_MAIN, workload.job().name(), workload.state().backend);
+    List<String> flink(FlinkState state) {
+        return arguments(flinkClassPath, List.of(flinkMain(), job.id(), state.backend));
+    }
+
+    /** See {@link PipelineJob#needsConversion}. */
+    List<String> conversion() {
+        return arguments(flinkClassPath, List.of(flinkMain(), "convert"));
+    }
+
+    private String flinkMain() {
+        return job.flinkSource().replace(".java", "");
+    }
+
+    private List<String> arguments(String classPath, List<String> program) {
+        return Stream.of(job.javaOptions(), List.of("-cp", classPath), program)
+                .flatMap(List::stream)
+                .toList();
     }
 }

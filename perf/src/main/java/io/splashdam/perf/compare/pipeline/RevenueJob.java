@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
  *
  * @param mainClass the class of the program, which is a resource
  */
-record RevenueJob(String name, String title, String mainClass) implements PipelineJob {
+record RevenueJob(String id, String title, String mainClass) implements PipelineJob {
     /** The program in the README. */
     static final RevenueJob WITHOUT_WINDOWS = new RevenueJob("sums", "First pipeline", "Sums");
 
@@ -35,7 +35,8 @@ record RevenueJob(String name, String title, String mainClass) implements Pipeli
     private static final int CITIES = 200;
     private static final int MAX_DISORDER_S = 600;
 
-    String source() {
+    @Override
+    public String splashdamSource() {
         return mainClass + ".java.txt";
     }
 

@@ -6,7 +6,6 @@ import java.util.*;
 import java.util.stream.StreamSupport;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.OpenContext;
-import org.apache.flink.api.common.serialization.SimpleStringEncoder;
 import org.apache.flink.api.common.state.ValueState;
 import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
@@ -14,10 +13,7 @@ import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.api.connector.sink2.SinkWriter;
 import org.apache.flink.api.java.tuple.Tuple2;
-import org.apache.flink.configuration.Configuration;
-import org.apache.flink.connector.file.sink.FileSink;
 import org.apache.flink.connector.file.src.FileSource;
-import org.apache.flink.core.fs.Path;
 import org.apache.flink.formats.csv.CsvReaderFormat;
 import org.apache.flink.shaded.jackson2.com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.apache.flink.shaded.jackson2.com.fasterxml.jackson.dataformat.csv.CsvSchema;
@@ -31,7 +27,7 @@ import org.apache.flink.util.Collector;
 
 /**
  * Calculates the results of the first pipeline or of the demo with Flink, in the working directory. The arguments are
- * {@code sums}, {@code revenue} or {@code delays}, and the state backend. The file is compiled on demand, so that the build does not download Flink.
+ * {@code sums}, {@code revenue} or {@code delays}, and the state backend.
  *
  * <p>Flink has no calendar windows. The timestamps are therefore local times, whose days all have 24 hours.
  */
@@ -51,15 +47,7 @@ public final class FlinkPipelines {
     public record Delay(String airport, String airline, int minutes) {}
 
     public static void main(String[] args) throws Exception {
-        var flink = StreamExecutionEnvironment.getExecutionEnvironment(Configuration.fromMap(Map.of(
-                "state.backend.type", args[1],
-                "execution.checkpointing.dir", file("checkpoints").toString(),
-                "execution.checkpointing.interval", "1 s",
-                // The job fails if a type would need Kryo, which is slow.
-                "pipeline.generic-types", "false",
-                "restart-strategy.type", "none",
-                "rest.bind-address", "127.0.0.1",
-                "jobmanager.bind-host", "127.0.0.1")));
+        var flink = FlinkJob.environment(args[1]);
         switch (args[0]) {
             case "sums" -> sums(flink);
             case "revenue" -> revenue(flink);
@@ -109,8 +97,7 @@ public final class FlinkPipelines {
                 .keyBy(Delay::airport)
                 .window(TumblingEventTimeWindows.of(DAY))
                 .apply(new TopThree())
-                .sinkTo(FileSink.forRowFormat(file("ranking"), new SimpleStringEncoder<String>())
-                        .build());
+                .sinkTo(FlinkJob.lines("ranking"));
     }
 
     private static Map<String, String> table(String name) throws IOException {
@@ -126,11 +113,7 @@ public final class FlinkPipelines {
             StreamExecutionEnvironment flink, String name, Class<T> type, WatermarkStrategy<T> time) {
         var format = CsvReaderFormat.forSchema(CsvSchema.emptySchema().withHeader(), TypeInformation.of(type));
         return flink.fromSource(
-                FileSource.forRecordStreamFormat(format, file(name)).build(), time, name);
-    }
-
-    private static Path file(String name) {
-        return Path.fromLocalFile(new java.io.File(name));
+                FileSource.forRecordStreamFormat(format, FlinkJob.file(name)).build(), time, name);
     }
 
     private static long localMs(Instant time, ZoneId zone) {

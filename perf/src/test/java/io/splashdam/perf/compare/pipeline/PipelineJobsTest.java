@@ -22,15 +22,15 @@ class PipelineJobsTest {
     void theMeasuredProgramsAreThoseOfTheDocumentation() throws IOException {
         String windowed = source(RevenueJob.WITH_WINDOWS);
         assertThat(Files.readString(Path.of("../docs/start/first-pipeline.md")))
-                .as("copy the main method of the page to the resource %s", RevenueJob.WITH_WINDOWS.source())
+                .as("copy the main method of the page to the resource %s", RevenueJob.WITH_WINDOWS.splashdamSource())
                 .contains(windowed.substring(windowed.indexOf("    public static void main")) + "```");
         assertThat(Files.readString(Path.of("../README.md")).replace("Revenue", "Sums"))
-                .as("copy the program of the README to the resource %s", RevenueJob.WITHOUT_WINDOWS.source())
+                .as("copy the program of the README to the resource %s", RevenueJob.WITHOUT_WINDOWS.splashdamSource())
                 .contains(source(RevenueJob.WITHOUT_WINDOWS));
     }
 
     private static String source(RevenueJob job) throws IOException {
-        try (InputStream in = RevenueJob.class.getResourceAsStream(job.source())) {
+        try (InputStream in = RevenueJob.class.getResourceAsStream(job.splashdamSource())) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
@@ -40,6 +40,8 @@ class PipelineJobsTest {
         assertThat(selectedBy("pipeline")).hasSize(6);
         assertThat(selectedBy("pipeline-delays")).containsExactly("pipeline-delays-heap", "pipeline-delays-rocksdb");
         assertThat(selectedBy("pipeline-revenue-heap")).containsExactly("pipeline-revenue-heap");
+        assertThat(selectedBy("general"))
+                .containsExactly("general-visits-heap", "general-payments-heap", "general-accounts-rocksdb");
         assertThat(selectedBy("pipe")).isEmpty();
     }
 
