@@ -257,7 +257,8 @@ public final class Pipeline implements AutoCloseable {
 
     /**
      * Keeps the results although a recalculation would change them. Later runs no longer report that, and the corrected lines
-     * of a file are ignored. Call it before the start or after {@link #close}.
+     * of a file are ignored. In a copy of the log or a restored backup that a start has refused, it only lets that log continue in
+     * the place of the original. Call it before the start or after {@link #close}.
      *
      * @return the differences that have been accepted
      * @throws PipelineException if the source of an edited file is running, or a recalculation has not finished

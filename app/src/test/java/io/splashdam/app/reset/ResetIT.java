@@ -247,6 +247,8 @@ class ResetIT {
                 .isZero();
         place = "--embedded " + temp.resolve("restored");
         Files.writeString(temp.resolve("lines"), "a\n", StandardOpenOption.APPEND);
+        assertThat(command("run FILE").err()).contains("`splashdam accept FILE`");
+        ok("accept FILE");
         ok("run FILE");
 
         assertThat(rows()).isEqualTo(Map.of("a", 5L, "b", 2L, "c", 1L, "d", 1L, "old", 7L));

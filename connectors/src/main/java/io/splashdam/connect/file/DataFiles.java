@@ -232,7 +232,7 @@ public final class DataFiles implements RereadableSourceConnector {
 
     @Override
     public Set<Trait> traits() {
-        return Set.of(Trait.TEXT_KEYS);
+        return folder == null ? Set.of(Trait.TEXT_KEYS) : Set.of(Trait.TEXT_KEYS, Trait.CONSUMES_ORIGIN);
     }
 
     @Override

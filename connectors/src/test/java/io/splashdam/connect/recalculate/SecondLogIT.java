@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.http.HttpSink;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.jdbc.Postgres;
@@ -23,8 +25,12 @@ import io.splashdam.streams.kstream.Consumed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -35,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,6 +68,9 @@ class SecondLogIT {
     private SinkConnector sink;
     private String sinkName = "out";
     private String printed = "";
+
+    /** The machine whose file all machines read, or null if each has its own. */
+    private String input;
 
     @ParameterizedTest
     @EnumSource
@@ -89,6 +99,122 @@ class SecondLogIT {
                 .as(printed)
                 .isZero();
         assertThat(results()).containsExactly("a,100", "b,200");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCopyOfTheDataDirectoryWritesToTheTargetOnlyWhenItIsAccepted(Kind kind) throws Exception {
+        use(kind);
+        orders("server", "a,100", "b,200");
+        assertThat(execute("server", 1)).isZero();
+        copy("server", "laptop");
+        orders("laptop", "c,300");
+
+        for (String command : List.of("", "plan", "recalculate --all --allow sink.out", "serve")) {
+            assertThat(execute("laptop", 2, command)).as(printed).isEqualTo(5);
+            assertThat(printed).contains(sink.system(), "has been copied", "accept");
+        }
+        assertThat(results()).containsExactly("a,100", "b,200");
+        assertThat(execute("server", 1)).as(printed).isZero();
+
+        assertThat(execute("laptop", 1, "accept")).as(printed).isZero();
+        assertThat(execute("laptop", 1)).as(printed).isZero();
+        assertThat(execute("server", 1)).as(printed).isEqualTo(5);
+        assertThat(results()).containsExactly("a,100", "b,200", "c,300");
+    }
+
+    @Test
+    void aCopyWithATargetOfItsOwnRunsButIsStillRefusedAtTheOriginalOne() throws Exception {
+        use(Kind.SQLITE);
+        orders("server", "a,100");
+        assertThat(execute("server", 1)).isZero();
+        copy("server", "laptop");
+        SinkConnector production = sink;
+
+        sink = JdbcSink.into(Database.at("jdbc:sqlite:" + temp.resolve("trial.db")), table)
+                .upserting("id")
+                .creatingTable();
+        assertThat(execute("laptop", 2)).as(printed).isZero();
+        sink = production;
+
+        assertThat(execute("laptop", 3)).as(printed).isEqualTo(5);
+        assertThat(results()).containsExactly("a,100");
+    }
+
+    @Test
+    void anOlderCopyThatIsPutBackAsks() throws Exception {
+        use(Kind.SQLITE);
+        orders("server", "a,100");
+        assertThat(execute("server", 1)).isZero();
+        copy("server", "older");
+        orders("server", "a,2100");
+        assertThat(execute("server", 1)).isZero();
+        Files.move(temp.resolve("server-data"), temp.resolve("lost"));
+        Files.move(temp.resolve("older-data"), temp.resolve("server-data"));
+
+        assertThat(execute("server", 1)).as(printed).isEqualTo(5);
+        assertThat(results()).containsExactly("a,2100");
+    }
+
+    @Test
+    void aRenamedDataDirectoryIsNoCopy() throws Exception {
+        use(Kind.SQLITE);
+        orders("server", "a,100");
+        assertThat(execute("server", 1)).isZero();
+        Files.move(temp.resolve("server-data"), temp.resolve("other-data"));
+        input = "server";
+        orders("server", "b,200");
+
+        assertThat(execute("other", 1)).as(printed).isZero();
+        assertThat(results()).containsExactly("a,100", "b,200");
+    }
+
+    @Test
+    void aCopySendsNoRequestUntilItIsAccepted() throws Exception {
+        List<String> bodies = new CopyOnWriteArrayList<>();
+        HttpServer receiver =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
+                    bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+                    exchange.sendResponseHeaders(204, -1);
+                    exchange.close();
+                });
+        receiver.start();
+        try {
+            sink = HttpSink.single(
+                    URI.create("http://127.0.0.1:" + receiver.getAddress().getPort() + "/"));
+            orders("server", "a,100");
+            assertThat(execute("server", 1)).as(printed).isZero();
+            copy("server", "laptop");
+            orders("laptop", "b,200");
+
+            assertThat(execute("laptop", 1)).as(printed).isEqualTo(5);
+            assertThat(printed).contains("sink.out", "accept");
+            assertThat(bodies).hasSize(1);
+
+            assertThat(execute("laptop", 1, "accept")).as(printed).isZero();
+            assertThat(execute("laptop", 1)).as(printed).isZero();
+            assertThat(bodies).hasSize(2).last().asString().contains("200").doesNotContain("100");
+        } finally {
+            receiver.stop(0);
+        }
+    }
+
+    /** Copies a data directory. Both machines read the same file from then on. */
+    private void copy(String from, String to) throws IOException {
+        Path original = temp.resolve(from + "-data");
+        try (Stream<Path> files = Files.walk(original)) {
+            for (Path file : files.toList()) {
+                Files.copy(
+                        file,
+                        temp.resolve(to + "-data").resolve(original.relativize(file)),
+                        StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        input = from;
+    }
+
+    private Path inputOf(String machine) {
+        return temp.resolve((input == null ? machine : input) + ".csv");
     }
 
     @ParameterizedTest
@@ -207,7 +333,7 @@ class SecondLogIT {
     }
 
     private void orders(String machine, String... lines) throws IOException {
-        Path file = temp.resolve(machine + ".csv");
+        Path file = inputOf(machine);
         String text = (Files.exists(file) ? "" : "id,cents\n") + String.join("\n", lines) + "\n";
         Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
@@ -216,7 +342,7 @@ class SecondLogIT {
         return Pipeline.builder(table)
                 .set("console", "off")
                 .set("state.dir", temp.resolve(machine + "-state").toString())
-                .source("orders", DataFiles.feed(temp.resolve(machine + ".csv")).as(CsvLines.of("id")))
+                .source("orders", DataFiles.feed(inputOf(machine)).as(CsvLines.of("id")))
                 .application(
                         "app",
                         builder -> builder.withTypes(Order.class).stream("orders", Consumed.of(Order.class))

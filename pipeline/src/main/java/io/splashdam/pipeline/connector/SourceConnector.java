@@ -34,7 +34,9 @@ public interface SourceConnector extends Connector {
          * The source copies another log with its timestamps. Its records can be old, and its partitions advance at different speeds,
          * so applications with state wait until the existing records have been copied.
          */
-        COPIES_LOG
+        COPIES_LOG,
+        /** Reading changes the origin, for example by moving files. A copy of the pipeline would take input away from the original. */
+        CONSUMES_ORIGIN
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.splashdam.streams.embedded;
 
 import io.splashdam.broker.Broker;
+import io.splashdam.broker.ControlPlaneFactory;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -15,6 +16,7 @@ import io.splashdam.streams.http.ConsoleHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -31,6 +33,14 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
     @Override
     public @Nullable Path stateDirectory() {
         return splashdam.directory().map(data -> data.resolve("streams")).orElse(null);
+    }
+
+    @Override
+    public @Nullable Path directoryOfSingleNode() {
+        return splashdam
+                .directory()
+                .filter(data -> !Files.exists(data.resolve(ControlPlaneFactory.DIRECTORY)))
+                .orElse(null);
     }
 
     @Override

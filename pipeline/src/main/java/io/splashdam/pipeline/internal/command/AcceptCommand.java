@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Keep the results of a pipeline although a recalculation would change them.",
             "Later runs no longer report that, and the corrected lines of a file are ignored.",
+            "In a copy of the log or a restored backup, it first lets that log continue in the place of the original.",
             "Fails with 5 if a topology still does not match its state.",
             ""
         })

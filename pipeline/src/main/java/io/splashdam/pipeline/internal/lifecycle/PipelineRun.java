@@ -220,10 +220,11 @@ public final class PipelineRun implements AutoCloseable {
             instance.leaveFailureToCaller();
         }
         PipelineMigration.runIfDue(instance);
-        instance.targetOwner().expectOwn(definition.graph().sinks());
+        instance.logCopy().expectPermitted();
         instance.openServers();
         RescaleForThreads.apply(instance);
         checks.beforeStart(instance, isService, isSecondRun);
+        instance.logCopy().recordPlace();
         instance.expectRunning();
         return OPENING;
     }

@@ -46,6 +46,10 @@ public final class PipelineRecords {
                 .toList();
     }
 
+    public LogClient logClient() {
+        return logClient;
+    }
+
     public String pipelineId() {
         return pipelineId;
     }

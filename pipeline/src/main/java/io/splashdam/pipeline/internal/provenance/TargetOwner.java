@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a pipeline from writing to the targets that the same pipeline has written from another log (ADR 214). Thread-safe. */
+/** Keeps a pipeline from writing to the targets that the same pipeline has written from another log, or from another copy of its log (ADR 214). Thread-safe. */
 public record TargetOwner(PipelineRecords records) {
     private static final Logger log = LoggerFactory.getLogger(TargetOwner.class);
 
@@ -27,7 +27,10 @@ public record TargetOwner(PipelineRecords records) {
     private static final RecordType<Proposal> LOG_ID = RecordType.of("log-id", Proposal.class);
 
     /** The records that describe a log itself. A move does not copy them. */
-    public static final List<RecordType<?>> TYPES_OF_LOG = List.of(LOG_ID, Arrival.TYPE, Departure.TYPE);
+    public static final List<RecordType<?>> TYPES_OF_LOG = List.of(LOG_ID, Place.TYPE, Arrival.TYPE, Departure.TYPE);
+
+    /** The id of a copy begins with so many characters of the first log's id. Tables have room for 36. */
+    private static final int SHARED_CHARACTERS = 36 - 1 - Place.COPY_CHARACTERS;
 
     /** Records when an instance has proposed an id for the log. */
     private record Proposal(long timeMs) {}
@@ -44,9 +47,26 @@ public record TargetOwner(PipelineRecords records) {
 
     /** The target is asked first, because another instance may be creating the id of the log. */
     private boolean hasOtherOwner(SinkConnector sink) throws IOException {
-        Optional<String> owner =
-                sink instanceof ReplacingSinkConnector owned ? owned.owner(records.pipelineId()) : Optional.empty();
+        Optional<String> owner = ownerOf(sink);
         return owner.isPresent() && !owner.equals(logId());
+    }
+
+    private Optional<String> ownerOf(SinkConnector sink) throws IOException {
+        return sink instanceof ReplacingSinkConnector owned ? owned.owner(records.pipelineId()) : Optional.empty();
+    }
+
+    /** Returns true if another copy of this log has written a target. Returns false if the target is not available. */
+    boolean isOfOtherCopy(SinkConnector sink) {
+        try {
+            Optional<String> owner = ownerOf(sink);
+            return owner.isPresent()
+                    && logId().filter(own ->
+                                    !own.equals(owner.get()) && own.regionMatches(0, owner.get(), 0, SHARED_CHARACTERS))
+                            .isPresent();
+        } catch (IOException e) {
+            log.debug("The owner of {} is unknown", sink.system(), e);
+            return false;
+        }
     }
 
     /**
@@ -94,9 +114,14 @@ public record TargetOwner(PipelineRecords records) {
         }
     }
 
-    /** Returns the random id of the pipeline's log, unless it has none yet. */
+    /** Returns the random id of the pipeline's log, unless it has none yet. A copy of the log has another end. */
     public Optional<String> logId() {
-        return records.read().all(LOG_ID).keySet().stream().findFirst();
+        Metadata stored = records.read();
+        String copy = Place.of(records.logClient(), stored.get(Place.TYPE, RecordType.SINGLE))
+                .copy();
+        return stored.all(LOG_ID).keySet().stream()
+                .findFirst()
+                .map(id -> copy.isEmpty() ? id : id.substring(0, SHARED_CHARACTERS) + "." + copy);
     }
 
     /**
@@ -111,6 +136,9 @@ public record TargetOwner(PipelineRecords records) {
     }
 
     private PipelineException describe(Map<String, SinkConnector> sinks) {
+        if (sinks.values().stream().allMatch(this::isOfOtherCopy)) {
+            return LogCopy.question(records.pipelineId(), sinks, List.of());
+        }
         String targets = sinks.entrySet().stream()
                 .map(each -> each.getValue().system() + " (sink." + each.getKey() + ")")
                 .collect(Collectors.joining(" and "));

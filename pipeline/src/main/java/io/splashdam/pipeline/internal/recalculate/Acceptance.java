@@ -80,6 +80,10 @@ final class Acceptance {
     }
 
     private static void acceptInput(Review review, Part part) {
+        if (review.wouldRepeatItself(part)) {
+            SourceOffsets.continueInNewTopic(review.records, part.id());
+            return;
+        }
         try {
             Map<String, String> offsets = review.committed(part).offsets();
             if (part.source() instanceof RepeatingSource repeating) {

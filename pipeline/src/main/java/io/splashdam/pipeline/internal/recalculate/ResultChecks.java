@@ -116,6 +116,11 @@ public final class ResultChecks {
     /** Keeps the results, and returns the differences that are no longer reported. */
     public List<Difference> accept(PipelineInstance instance) {
         return reviewing(instance, reviewer -> {
+            List<Difference> ofCopy = instance.logCopy().accept();
+            if (!ofCopy.isEmpty()) {
+                // The start has asked only about the copy. The next run still follows its input and its code.
+                return ofCopy;
+            }
             findings.add(NewSinks.position(reviewer.review()));
             List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review()));
             accepted.removeAll(reviewer.newReview().differences(any -> true));

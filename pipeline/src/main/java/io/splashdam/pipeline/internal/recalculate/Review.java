@@ -130,6 +130,12 @@ final class Review {
         if (source == null) {
             return;
         }
+        if (wouldRepeatItself(part)) {
+            addFound(
+                    part,
+                    Cause.CONFLICT,
+                    "its topic has been deleted, so the applications would count its input a second time");
+        }
         try {
             if (source instanceof RepeatingSource repeating) {
                 repeating.repeats(committed(part).offsets()).ifPresent(text -> addFound(part, Cause.KEPT, text));
@@ -143,6 +149,18 @@ final class Review {
             // The source reports this when it is opened. Until then, its topic counts as the only copy.
             log.debug("The input of {} cannot be reviewed", part, e);
         }
+    }
+
+    /** Returns true if a source would deliver events again whose results an application still has. */
+    boolean wouldRepeatItself(Part source) {
+        return source.source() != null
+                && committed(source).hasLostTopic()
+                && !definition().graph().isOnlyTable(((ConnectorDefinition) source).topic())
+                && stored.values().stream().noneMatch(entry -> entry.has(Cause.UNFINISHED))
+                && graph.downstream(source).stream()
+                        .filter(Part::isApplication)
+                        .anyMatch(each ->
+                                hasProgress(each) || each.outputs().stream().anyMatch(cluster.logClient()::hasRecords));
     }
 
     private void addFindings(Part part, InputReview input) throws IOException {
@@ -315,11 +333,14 @@ final class Review {
                 && graph.readersOf(topic).isEmpty();
     }
 
-    /** Returns the sources that have stopped at an edit, and read their origins again only if the user names them. */
+    /** Returns the sources that have stopped at an edit or at a deleted topic, and read their origins again only if the user names them. */
     List<Part> editedFeeds() {
         return graph.parts().stream()
                 .filter(part -> !isMirror(part)
-                        && input(part).filter(each -> !each.edits().isEmpty()).isPresent())
+                        && (wouldRepeatItself(part)
+                                || input(part)
+                                        .filter(each -> !each.edits().isEmpty())
+                                        .isPresent()))
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.internal.recalculate;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.internal.provenance.LogCopy;
 import io.splashdam.pipeline.internal.provenance.TargetOwner;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
  */
 final class TakeOver {
     private final TargetOwner owner;
+    private final LogCopy copy;
 
     /** The requested sinks whose targets have results of another log, by their names. */
     private final Map<String, SinkConnector> taken = new TreeMap<>();
@@ -31,6 +33,7 @@ final class TakeOver {
      */
     TakeOver(PipelineInstance instance, Set<String> requested) {
         this.owner = instance.targetOwner();
+        this.copy = instance.logCopy();
         Map<String, SinkConnector> sinks = instance.definition().graph().sinks();
         for (String part : requested) {
             String name = part.replaceFirst("^sink\\.", "");
@@ -45,8 +48,13 @@ final class TakeOver {
                 taken.put(name, sink);
             }
         }
-        sinks.keySet().removeAll(taken.keySet());
-        owner.expectOwn(sinks);
+        if (taken.isEmpty()) {
+            copy.expectPermitted();
+        } else {
+            // Taking a target over says that this log is the one that counts, also for the connectors without an owner.
+            sinks.keySet().removeAll(taken.keySet());
+            owner.expectOwn(sinks);
+        }
     }
 
     /** Returns the review, in which the sinks that take their targets over have to start again. */
@@ -59,6 +67,7 @@ final class TakeOver {
 
     /** Must be called after the recalculation has been recorded, so that no sink continues with the other log's results. */
     void finish() {
+        copy.recordPlace();
         taken.forEach((name, sink) -> {
             try {
                 owner.takeOver(sink);

@@ -13,6 +13,7 @@ import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.pause.PausedParts;
 import io.splashdam.pipeline.internal.plugin.PluginWorker;
+import io.splashdam.pipeline.internal.provenance.LogCopy;
 import io.splashdam.pipeline.internal.provenance.TargetOwner;
 import io.splashdam.pipeline.internal.row.TopicWriters;
 import io.splashdam.pipeline.internal.task.ConnectRunner;
@@ -148,6 +149,10 @@ public final class PipelineInstance implements AutoCloseable {
 
     public PipelineRecords records() {
         return new PipelineRecords(logClient, parts.id());
+    }
+
+    public LogCopy logCopy() {
+        return new LogCopy(records(), definition().graph());
     }
 
     public TargetOwner targetOwner() {

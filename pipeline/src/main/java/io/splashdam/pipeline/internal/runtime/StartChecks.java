@@ -58,7 +58,7 @@ public final class StartChecks {
 
     /** Adds the kept input, the skips, and the refusal for the targets of another log, to a plan. */
     public PipelinePlan complete(PipelinePlan plan) {
-        Optional<PipelineException> refusal = instance.targetOwner().refusal(parts.sinks());
+        Optional<PipelineException> refusal = instance.logCopy().refusal();
         Recalculation recalculation = refusal.isPresent() ? Recalculation.NONE : plan.recalculation();
         return new PipelinePlan(
                 plan.applications(),

@@ -77,8 +77,9 @@ public final class SourceOffsets {
      *
      * @param offsets by source partition; empty if the source starts from its beginning
      * @param hasLaterRows true if it has copied the rows of a joined table after its first snapshot
+     * @param hasLostTopic true if it starts from its beginning because the topic with its records has been deleted
      */
-    public record Committed(Map<String, String> offsets, boolean hasLaterRows) {}
+    public record Committed(Map<String, String> offsets, boolean hasLaterRows, boolean hasLostTopic) {}
 
     SourceOffsets(PipelineRecords records, String source) {
         this.records = records;
@@ -113,9 +114,12 @@ public final class SourceOffsets {
                     .orElse(true);
             boolean hasLaterRows =
                     stored.get(ROWS, source).map(Rows::hasLaterRows).orElse(false);
+            Map<String, String> offsets = offsetsOf(source, stored);
             all.put(
                     source,
-                    isValid ? new Committed(offsetsOf(source, stored), hasLaterRows) : new Committed(Map.of(), false));
+                    isValid
+                            ? new Committed(offsets, hasLaterRows, false)
+                            : new Committed(Map.of(), false, !offsets.isEmpty()));
         });
         return all;
     }
@@ -143,6 +147,11 @@ public final class SourceOffsets {
     /** Gives a stopped source other offsets, and forgets that it has copied later rows. */
     public static void accept(PipelineRecords records, String source, Map<String, String> accepted) {
         replaceOffsets(source, accepted, records.read()).write();
+    }
+
+    /** Lets a stopped source continue at its offsets, although its topic has been deleted. */
+    public static void continueInNewTopic(PipelineRecords records, String source) {
+        records.delete(TARGET, source);
     }
 
     /** Moves the progress of a removed source to a new one. It can be repeated. */

@@ -13,6 +13,11 @@ public interface HostBroker {
     @Nullable
     Path stateDirectory();
 
+    /** Returns the directory that has the whole log, or null if the broker keeps it in memory or belongs to a cluster. */
+    default @Nullable Path directoryOfSingleNode() {
+        return null;
+    }
+
     /** Returns the users with READ on a group. Clients may need a login even if the nodes do not. */
     HttpUsers readersOf(String group);
 
