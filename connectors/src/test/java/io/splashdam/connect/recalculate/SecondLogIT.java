@@ -199,6 +199,32 @@ class SecondLogIT {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"SQLITE", "POSTGRES"})
+    void anEmptiedTableIsWrittenAgain(Kind kind) throws Exception {
+        use(kind);
+        orders("server", "a,100", "b,200");
+        assertThat(execute("server", 1)).isZero();
+        sql("DELETE FROM " + table);
+        orders("server", "c,300");
+
+        assertThat(execute("server", 1)).as(printed).isZero();
+        assertThat(results()).containsExactly("a,100", "b,200", "c,300");
+    }
+
+    @Test
+    void anEmptiedTableWithoutAKeyGetsOnlyNewRecords() throws Exception {
+        use(Kind.SQLITE);
+        sink = JdbcSink.into(database, table).creatingTable();
+        orders("server", "a,100");
+        assertThat(execute("server", 1)).isZero();
+        sql("DELETE FROM " + table);
+        orders("server", "b,200");
+
+        assertThat(execute("server", 1)).as(printed).isZero();
+        assertThat(results()).containsExactly("b,200");
+    }
+
     /** Copies a data directory. Both machines read the same file from then on. */
     private void copy(String from, String to) throws IOException {
         Path original = temp.resolve(from + "-data");

@@ -37,6 +37,9 @@ final class BatchWriter {
 
         /** Called first in each transaction that writes rows, so that a successor finds it by its offsets. */
         void beforeRows(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException;
+
+        /** Called when a batch has been committed. */
+        default void afterRows(boolean hasDeletions) throws SQLException {}
     }
 
     BatchWriter(JdbcSinkOptions sink, SinkSession session, Listener listener) throws IOException, SQLException {
@@ -68,6 +71,7 @@ final class BatchWriter {
         if (table != null) {
             List<RowChange> changes = changes(records);
             session.transact(() -> writeChanges(changes, nextOffsets));
+            listener.afterRows(changes.stream().anyMatch(table()::isDeletion));
         }
         committed.clear();
     }

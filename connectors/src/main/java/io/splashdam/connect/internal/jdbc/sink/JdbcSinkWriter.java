@@ -32,6 +32,9 @@ public final class JdbcSinkWriter implements RowSink {
     /** The marker of the table that the sink writes or is creating. */
     private String marker = TableCatalog.NO_MARKER;
 
+    /** What {@link TableClaims#hasLeftRows} returns. */
+    private boolean hasLeftRows;
+
     private JdbcSinkWriter(JdbcSinkOptions sink, String id, SinkSession session) throws IOException, SQLException {
         this.sink = sink;
         this.id = id;
@@ -54,7 +57,8 @@ public final class JdbcSinkWriter implements RowSink {
         offsets.create();
         new Predecessors(sink, id, session).await(context.partitions());
         marker = rows.hasTable() ? catalog().marker() : TableCatalog.NO_MARKER;
-        boolean startsOver = offsets.hasAny() && checkForOtherTable();
+        hasLeftRows = claims.hasLeftRows(marker);
+        boolean startsOver = offsets.hasAny() && (checkForOtherTable() || checkForEmptiedTable());
         Map<String, String> newTopics = new HashMap<>();
         for (Map.Entry<String, String> topic : context.topicIds().entrySet()) {
             if (!startsOver && offsets.hasAnyOfEarlierTopic(topic.getKey(), topic.getValue())) {
@@ -75,6 +79,34 @@ public final class JdbcSinkWriter implements RowSink {
         }
         claims.recordWritten(marker);
         session.commit();
+        if (rows.hasTable()) {
+            recordLeftRows();
+        }
+    }
+
+    /** Lets the next start tell a table that a user has emptied from one whose rows the sink has deleted. Commits. */
+    private void recordLeftRows() throws SQLException {
+        boolean hasRows = catalog().hasRows();
+        session.commit();
+        if (hasRows != hasLeftRows) {
+            claims.recordLeftRows(marker, hasRows);
+            session.commit();
+            hasLeftRows = hasRows;
+        }
+    }
+
+    /**
+     * Returns true, and warns, if the sink's own table has lost all its rows. A table without a key may be a queue, whose reader
+     * deletes the rows that it has handled.
+     */
+    private boolean checkForEmptiedTable() throws SQLException {
+        boolean isOwn = (sink.ownsTable() || claims.creators(marker).contains(id))
+                && claims.writers(marker).stream().allMatch(id::equals);
+        if (!hasLeftRows || !isOwn || !rows.table().isIdempotent() || catalog().hasRows()) {
+            return false;
+        }
+        log.warn("Table {} has been emptied; {} writes its topics from their beginning", sink.table(), id);
+        return true;
     }
 
     private TableCatalog catalog() throws SQLException {
@@ -172,6 +204,13 @@ public final class JdbcSinkWriter implements RowSink {
         public void beforeRows(Map<TopicPartition, Long> nextOffsets) throws IOException, SQLException {
             for (Map.Entry<TopicPartition, Long> entry : nextOffsets.entrySet()) {
                 offsets.advance(entry.getKey(), entry.getValue());
+            }
+        }
+
+        @Override
+        public void afterRows(boolean hasDeletions) throws SQLException {
+            if (hasDeletions || !hasLeftRows) {
+                recordLeftRows();
             }
         }
     }

@@ -103,6 +103,10 @@ public final class SinkTable {
         return isIdempotent;
     }
 
+    boolean isDeletion(RowChange change) {
+        return change.statement().equals(statements.delete());
+    }
+
     public List<String> keyFields() {
         return layout.keys().stream().map(layout.fields()::get).toList();
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
  *   shop-out    table prices     -3     the next replacement has to write into the table itself
  *   shop        table prices     -4     the id of the log from which this pipeline writes the table
  *   shop-out    MARKER price     -5     the marker of a table in which the sink has created this column
+ *   shop-out    table prices     -6     the marker of the table, if the sink has left rows in it
  * </pre>
  */
 final class TableClaims {
@@ -24,6 +25,7 @@ final class TableClaims {
     private static final int REFUSED_COPY = -3;
     private static final int LOG = -4;
     private static final int HAS_CREATED_COLUMN = -5;
+    private static final int HAS_ROWS = -6;
     private static final String PREFIX = "table ";
     private static final int MAX_NAME_CHARS = 240;
 
@@ -99,6 +101,18 @@ final class TableClaims {
     void forgetColumns(String marker) throws SQLException {
         session.update(
                 "DELETE FROM " + offsetTable + " WHERE part = " + HAS_CREATED_COLUMN + " AND topic_id = ?", marker);
+    }
+
+    /** Returns true if the sink has left rows in the table with a marker. */
+    boolean hasLeftRows(String marker) throws SQLException {
+        return sinks(HAS_ROWS, "topic_id", marker).contains(id);
+    }
+
+    void recordLeftRows(String marker, boolean hasRows) throws SQLException {
+        session.update("DELETE FROM " + offsetTable + ofSink(HAS_ROWS), id);
+        if (hasRows) {
+            insert(HAS_ROWS, marker);
+        }
     }
 
     /** Returns the log from which the table is written. The id of this object must be that of a pipeline. */
