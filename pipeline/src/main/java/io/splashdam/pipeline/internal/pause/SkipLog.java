@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
  * Stores which records users have allowed to be skipped. A decision holds for all processes of the pipeline, after a crash, and
  * whenever the record is read again. Thread-safe.
  */
-public record SkipLog(LogClient logClient, PipelineRecords records) {
+public final class SkipLog {
     /** Named {@code PART/RECORD}. */
     private static final RecordType<Skip> SKIP = RecordType.of("skip", Skip.class);
 
@@ -35,10 +36,30 @@ public record SkipLog(LogClient logClient, PipelineRecords records) {
 
     private static final int MAX_ERROR_CHARS = 500;
 
+    private final LogClient logClient;
+    private final PipelineRecords records;
+
+    /** Keeps a replay from reading all decisions for each record. */
+    private volatile Decisions known = new Decisions(-1, Set.of());
+
+    /** Holds the names of the allowed records at a {@linkplain PipelineRecords#version version}. */
+    private record Decisions(long version, Set<String> names) {}
+
+    public SkipLog(LogClient logClient, PipelineRecords records) {
+        this.logClient = logClient;
+        this.records = records;
+    }
+
+    public LogClient logClient() {
+        return logClient;
+    }
+
     /** Stores a decision, after it has created the topic for the dead letter. */
     void allow(String part, String deadLetterTopic, FailedRecord record, String error) {
         createTopic(deadLetterTopic);
-        records.put(SKIP, name(part, record), new Skip(part, shortened(error)));
+        Metadata change = records.read();
+        change.overwrite(SKIP, name(part, record), new Skip(part, shortened(error)));
+        change.write();
     }
 
     /** Cuts a long error after a word, unless that would lose more than half of the allowed length. */
@@ -56,11 +77,21 @@ public record SkipLog(LogClient logClient, PipelineRecords records) {
 
     /** Returns true if there is a decision for the record. The topic for the dead letter then exists. */
     boolean allows(SupervisedPart part, FailedRecord record) {
-        boolean isAllowed = records.get(SKIP, name(part.name(), record)).isPresent();
+        boolean isAllowed = allowedNames().contains(name(part.name(), record));
         if (isAllowed) {
             createTopic(part.deadLetterTopic());
         }
         return isAllowed;
+    }
+
+    private Set<String> allowedNames() {
+        Decisions decisions = known;
+        long version = records.version(SKIP);
+        if (version != decisions.version()) {
+            decisions = new Decisions(version, records.read().all(SKIP).keySet());
+            known = decisions;
+        }
+        return decisions.names();
     }
 
     /** Lets the decisions apply to the same records in copies of their topics. */
