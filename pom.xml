@@ -389,6 +389,7 @@
             <groups>${included.groups}</groups>
             <excludedGroups>${excluded.groups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables><XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME></environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -401,6 +402,7 @@
             <groups>${included.groups}</groups>
             <excludedGroups>${excluded.groups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables><XDG_STATE_HOME>${project.build.directory}/state</XDG_STATE_HOME></environmentVariables>
           </configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>${shade.version}</version></plugin>

@@ -41,6 +41,8 @@ final class LogOptions {
                     + " the clients. Repeatable.")
     private List<String> settings = new ArrayList<>();
 
+    private boolean isDefaultDirectory;
+
     /**
      * Returns all keys of a pipeline. The command line takes precedence.
      *
@@ -60,12 +62,17 @@ final class LogOptions {
         Map<String, String> all = keys(declared, ofOtherOptions);
         if (!all.containsKey("bootstrap")) {
             // Two pipelines in one working directory must not share their topics by accident.
-            all.putIfAbsent("embedded", all.get("application.id") + "-data");
+            isDefaultDirectory = all.putIfAbsent("embedded", all.get("application.id") + "-data") == null;
         } else if (!ofOtherOptions.containsKey("listen")) {
             // The pipeline has declared this port for its embedded broker.
             all.remove("listen");
         }
         return all;
+    }
+
+    /** Returns true if {@link #keysWithLog} has chosen a directory in the working directory. */
+    boolean isDefaultDirectory() {
+        return isDefaultDirectory;
     }
 
     /** Adds the default of {@code state.dir} to the keys, and returns their settings or throws a {@code PipelineException}. */

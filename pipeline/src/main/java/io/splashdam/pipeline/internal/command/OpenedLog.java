@@ -92,7 +92,7 @@ record OpenedLog(LogConnection connection, String where, Runnable onClose) imple
     private static Splashdam open(Path data, PipelineSettings pipeline, Map<String, String> broker, boolean isForPlan) {
         Map<String, String> settings = new TreeMap<>(broker);
         settings.put("console.listener", isForPlan ? "off" : pipeline.console());
-        if (isForPlan && !Files.exists(data.resolve("splashdam.properties"))) {
+        if (isForPlan && !exists(data)) {
             return Splashdam.inMemory(
                     settings.containsKey("schemas.listener") ? Map.of("schemas.listener", "127.0.0.1:0") : Map.of());
         }
@@ -103,6 +103,11 @@ record OpenedLog(LogConnection connection, String where, Runnable onClose) imple
         NodeBuilder node = Splashdam.node(data);
         settings.forEach(node::set);
         return node.open();
+    }
+
+    /** Returns true if a data directory has a log. */
+    static boolean exists(Path data) {
+        return Files.exists(data.resolve("splashdam.properties"));
     }
 
     private static String servers(Splashdam splashdam) {

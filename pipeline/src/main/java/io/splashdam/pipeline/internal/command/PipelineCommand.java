@@ -11,6 +11,7 @@ import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.Terminal;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -76,7 +77,12 @@ abstract class PipelineCommand implements Runnable {
      * @param options the keys that the other options of the command stand for
      */
     final PipelineDefinition define(LogOptions log, Map<String, String> options) {
-        return define(declared -> log.keysWithLog(declared, options), true);
+        PipelineDefinition definition = define(declared -> log.keysWithLog(declared, options), true);
+        Path data = definition.settings().embedded();
+        if (data != null && log.isDefaultDirectory()) {
+            UsualDirectory.ofUser().expect(definition.graph(), data);
+        }
+        return definition;
     }
 
     /**

@@ -11,7 +11,8 @@ final class RecalculateFlags {
     @Option(
             names = "--all",
             description =
-                    "Also recalculate the applications in which no change has been noticed, or whose changes were accepted.")
+                    "Also recalculate the applications in which no change has been noticed, or whose changes were accepted."
+                            + " Without applications, write the tables and files again.")
     private boolean includesAll;
 
     @Option(

@@ -111,7 +111,9 @@ final class Runner {
             } else if (run.checks().recalculate(run.instance(), choices).steps().isEmpty()
                     && choices.resent().isEmpty()) {
                 report.onProgress(
-                        "No new change has been noticed, so the run only continues; --all recalculates everything.");
+                        choices.includesAll()
+                                ? "No part has results that can be calculated again, so the run only continues."
+                                : "No new change has been noticed, so the run only continues; --all recalculates everything.");
             }
         });
     }

@@ -38,7 +38,7 @@ public final class PipelineRecords {
         this.topic = pipelineId + CompactedTopic.PIPELINE_SUFFIX;
     }
 
-    static List<PipelineRecords> ofAllPipelines(LogClient logClient) {
+    public static List<PipelineRecords> ofAllPipelines(LogClient logClient) {
         return logClient.topics().stream()
                 .filter(name -> name.endsWith(CompactedTopic.PIPELINE_SUFFIX))
                 .map(name -> name.substring(0, name.length() - CompactedTopic.PIPELINE_SUFFIX.length()))

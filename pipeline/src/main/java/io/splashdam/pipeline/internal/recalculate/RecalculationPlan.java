@@ -4,6 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.ResetReport.Step;
 import io.splashdam.pipeline.connector.Replacement;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.provenance.Provenance;
@@ -68,7 +69,14 @@ final class RecalculationPlan {
         return new RecalculationPlan(
                 review,
                 (part, cause) -> cause != Cause.KEPT,
-                part -> named.contains(part) || (choices.includesAll() && part.isApplication()));
+                part -> named.contains(part) || (choices.includesAll() && isFirstOfAll(part, review)));
+    }
+
+    /** The parts behind an application start again with it. Without applications, the results are only in the targets. */
+    private static boolean isFirstOfAll(Part part, Review review) {
+        return review.graph.applications().isEmpty()
+                ? part.sink() instanceof ReplacingSinkConnector
+                : part.isApplication();
     }
 
     private static Part sourceNamed(String name, Review review) {

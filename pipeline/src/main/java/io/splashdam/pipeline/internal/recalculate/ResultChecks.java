@@ -92,6 +92,7 @@ public final class ResultChecks {
         TakeOver takeOver = reviewing(instance, reviewer -> new TakeOver(instance, choices.takenOver()));
         Set<String> all = choices.allowed();
         Recalculation result = reviewing(instance, reviewer -> {
+            new RenamedPipeline(reviewer.review()).expectNone();
             adopt(reviewer);
             Resending resending = Resending.of(choices.resent(), reviewer::review);
             // Nothing is lost for a recipient that gets all results again.
@@ -137,6 +138,7 @@ public final class ResultChecks {
     public void beforeStart(PipelineInstance instance, boolean isService, boolean isSecondRun)
             throws InterruptedException {
         try (Reviewer reviewer = new Reviewer(instance, fingerprints)) {
+            new RenamedPipeline(reviewer.review()).expectNone();
             adopt(reviewer);
             boolean recalculates = !isService && (keys.isOnChange() || isSecondRun || reviewer.hasWorkForEachRun());
             boolean hasWarned = recalculates && !recalculateOnChange(reviewer, causes(isSecondRun));

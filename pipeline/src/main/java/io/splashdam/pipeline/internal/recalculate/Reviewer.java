@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.plan.StartFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -76,6 +77,11 @@ final class Reviewer implements AutoCloseable {
 
     /** Returns what a bounded run would do, and what a recalculation would do. Changes nothing. */
     PipelinePlan plan(Predicate<Cause> isCause, Set<String> allowed) {
+        Optional<PipelineException> ofRename = new RenamedPipeline(review()).refusal();
+        if (ofRename.isPresent()) {
+            return new PipelinePlan(
+                    List.of(), List.of(), Recalculation.NONE, false, Storage.NONE, List.of(), ofRename.get());
+        }
         Review review = reviewWithConflicts();
         Recalculation onChange = review.editedFeeds().isEmpty()
                 ? planOnChange(review, isCause, allowed).describe(allowed)

@@ -8,7 +8,6 @@ import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
-import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -160,11 +159,10 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         if (reception == null && !offsets.hasPosition() && logClient.hasRecords(topic)) {
             log.warn(
                     "Source {} has no position and starts from its beginning, but topic {} is not empty. If the source"
-                            + " or its pipeline was renamed, the topic gets its records twice; in that case use"
-                            + " {}",
+                            + " or its pipeline was renamed, the topic gets its records twice; only the former name and"
+                            + " settings let it continue",
                     name,
-                    topic,
-                    PipelineRemedies.reread(name).toString());
+                    topic);
         }
         topicId = logClient.topicId(topic);
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);
