@@ -32,6 +32,12 @@ import org.jspecify.annotations.Nullable;
 // A mapper's deserializers are never serialized.
 @SuppressWarnings("serial")
 final class ExactScalars {
+    /** The attribute of the readers that refuse a {@link #GROUPED} text for all numbers, and not only for integers. */
+    static final Object UNKNOWN_LOCALE = new Object();
+
+    /** Matches 12.000, which is 12 in English and 12,000 in German. */
+    private static final Pattern GROUPED = Pattern.compile("[+-]?[1-9]\\d{0,2}\\.\\d{3}");
+
     private static final int MAX_SHOWN_CHARACTERS = 100;
 
     /** Jackson's limit, because parsing a longer number takes too long. */
@@ -66,6 +72,9 @@ final class ExactScalars {
         }
         if (type == Double.class || type == Float.class) {
             return new Floats(plain, type == Float.class);
+        }
+        if (type == BigDecimal.class || type == Number.class) {
+            return new Decimals(plain);
         }
         return type == Boolean.class ? new Booleans(plain) : plain;
     }
@@ -102,6 +111,40 @@ final class ExactScalars {
         return token == JsonToken.VALUE_STRING || (token != null && token.isNumeric());
     }
 
+    private static boolean isGrouped(JsonParser in) throws IOException {
+        return in.hasToken(JsonToken.VALUE_STRING)
+                && GROUPED.matcher(in.getText().trim()).matches();
+    }
+
+    private static void expectOneMeaning(JsonParser in, DeserializationContext context, Class<?> type)
+            throws IOException {
+        if (in.hasToken(JsonToken.VALUE_STRING) && context.getAttribute(UNKNOWN_LOCALE) != null && isGrouped(in)) {
+            throw refusal(
+                    context,
+                    type,
+                    in.getText(),
+                    "has two meanings in a file with semicolons; name its column in csv.locale.columns, with csv.locale=de"
+                            + " if the point separates thousands, or csv.locale=en if it is a decimal point (in Java: withLocale)");
+        }
+    }
+
+    private static final class Decimals extends DelegatingDeserializer {
+        Decimals(JsonDeserializer<?> plain) {
+            super(plain);
+        }
+
+        @Override
+        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+            return extend(plain);
+        }
+
+        @Override
+        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            expectOneMeaning(in, context, handledType());
+            return _delegatee.deserialize(in, context);
+        }
+    }
+
     private static final class Booleans extends DelegatingDeserializer {
         Booleans(JsonDeserializer<?> plain) {
             super(plain);
@@ -134,9 +177,6 @@ final class ExactScalars {
     private static final class Integers extends DelegatingDeserializer {
         private static final BigDecimal LIMIT = BigDecimal.valueOf(DOUBLE_LIMIT);
 
-        /** Matches 12.000, which is 12 in English and 12,000 in German. */
-        private static final Pattern GROUPED = Pattern.compile("[+-]?[1-9]\\d{0,2}\\.\\d{3}");
-
         private final Function<BigDecimal, Object> convert;
 
         /** Jackson reads 200 as the byte -56. */
@@ -159,8 +199,8 @@ final class ExactScalars {
             if (number == null) {
                 return _delegatee.deserialize(in, context);
             }
-            if (in.hasToken(JsonToken.VALUE_STRING)
-                    && GROUPED.matcher(in.getText().trim()).matches()) {
+            expectOneMeaning(in, context, handledType());
+            if (isGrouped(in)) {
                 throw refusal(
                         context,
                         handledType(),
@@ -234,6 +274,7 @@ final class ExactScalars {
 
         @Override
         public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+            expectOneMeaning(in, context, handledType());
             Double named = in.hasToken(JsonToken.VALUE_STRING) ? named(in.getText()) : null;
             if (named != null) {
                 return isFloat ? (Object) named.floatValue() : named;

@@ -189,7 +189,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     public T deserialize(byte[] bytes, int at, int length) {
         SerdeMeter meter = SerdeMeter.enter();
         try {
-            return quickReader == null ? read(bytes, at, length) : readQuickly(quickReader, bytes, at, length);
+            return quickReader == null ? read(reader, bytes, at, length) : readQuickly(quickReader, bytes, at, length);
         } finally {
             meter.exit();
         }
@@ -201,7 +201,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
             Object record = plain == null || (isOfKeys && plain.hasDoubles()) ? null : plain.read(bytes, at, length);
             return record != null ? type.cast(record) : parse(quick, bytes, at, length);
         } catch (IOException | RuntimeException e) {
-            return read(bytes, at, length);
+            return read(reader, bytes, at, length);
         }
     }
 
@@ -215,9 +215,14 @@ final class JsonCodec<T> implements CodecSerde<T> {
         }
     }
 
-    private T read(byte[] bytes, int at, int length) {
+    @Override
+    public void expectUnambiguousNumbers(byte[] bytes, int at, int length) {
+        read(reader.withAttribute(ExactScalars.UNKNOWN_LOCALE, true), bytes, at, length);
+    }
+
+    private T read(ObjectReader explaining, byte[] bytes, int at, int length) {
         try {
-            return parse(reader, bytes, at, length);
+            return parse(explaining, bytes, at, length);
         } catch (JsonProcessingException e) {
             String path = path(e, treeOf(bytes, at, length));
             if (e instanceof MismatchedInputException mismatch

@@ -136,6 +136,11 @@ public final class Origin {
         return isFirstRow;
     }
 
+    /** See {@link LineHeader#withAmbiguousNumber}. */
+    public boolean hasAmbiguousNumber() {
+        return LineHeader.hasAmbiguousNumber(lineBytes, lineAt, lineLength);
+    }
+
     void addLineTo(Column lines) {
         lines.addBytes(lineBytes, lineAt, lineLength);
     }

@@ -70,6 +70,9 @@ public interface Codec<T> {
         return List.of();
     }
 
+    /** Throws a {@code SerializationException} if some JSON has a text such as {@code 12.000} in the place of any number. */
+    default void expectUnambiguousNumbers(byte[] bytes, int at, int length) {}
+
     /** Returns true if {@link #expectedFields} has the same fields for all JSON that can be read. */
     default boolean hasFixedFields() {
         return false;

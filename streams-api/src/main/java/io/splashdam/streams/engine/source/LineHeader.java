@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   _sdl   orders.csv:17      UTF-8; the name of the file without its directory, and the first line of the record
  *   _sdl   orders.csv:2*      the first row that a source has read since it opened a file with fixed columns
+ *   _sdl   orders.csv:17?     a row that may have a number such as 12.000, whose locale is unknown; a * may follow
  *   _sdl   orders.parquet:r5  the fifth row of a file that has no lines; a * may follow here too
  *   _sdl   MARK/orders.csv:17 the same with a mark
  *   _sdl   MARK/              a mark on a record without a line
@@ -27,6 +28,7 @@ public final class LineHeader {
     public static final String KEY = "_sdl";
 
     private static final char FIRST_ROW = '*';
+    private static final char AMBIGUOUS_NUMBER = '?';
     private static final String ROW = "r";
 
     private static final char MARK_END = '/';
@@ -114,6 +116,21 @@ public final class LineHeader {
         return new RecordHeader(KEY, (isFirst ? text + FIRST_ROW : text).getBytes(UTF_8));
     }
 
+    /** Returns a copy of the header of a line, which makes readers refuse a text such as {@code 12.000} for any number. */
+    public static Header withAmbiguousNumber(Header line) {
+        byte[] value = line.value();
+        byte[] longer = Arrays.copyOf(value, value.length + 1);
+        longer[value.length] = FIRST_ROW;
+        longer[isFirstRow(line) ? value.length - 1 : value.length] = AMBIGUOUS_NUMBER;
+        return new RecordHeader(KEY, longer);
+    }
+
+    /** Returns true for the value of a header of {@link #withAmbiguousNumber}. The length may be negative. */
+    public static boolean hasAmbiguousNumber(byte[] value, int at, int length) {
+        int last = isFirstRow(value, at, length) ? length - 2 : length - 1;
+        return last >= 0 && value[at + last] == AMBIGUOUS_NUMBER;
+    }
+
     /** Returns true for a header of {@link #ofFirstRow}. */
     public static boolean isFirstRow(Header header) {
         byte[] value = header.value();
@@ -153,7 +170,8 @@ public final class LineHeader {
         if (header == null || value == null) {
             return null;
         }
-        String text = new String(value, 0, value.length - (isFirstRow(header) ? 1 : 0), UTF_8);
+        int flags = (isFirstRow(header) ? 1 : 0) + (hasAmbiguousNumber(value, 0, value.length) ? 1 : 0);
+        String text = new String(value, 0, value.length - flags, UTF_8);
         int colon = text.lastIndexOf(':');
         if (colon < 0) {
             return null;

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.SourceNode;
 import java.util.List;
+import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +32,14 @@ final class RecordDecoder {
     /** True if records are forwarded with the headers that they had before a serde has read them. */
     private final boolean isSender;
 
+    private final boolean hasSourceRecords;
+
     /** @param hasSourceRecords true if the records are those of a source topic, even if they have passed an exchange */
     RecordDecoder(SourceNode node, RecordFormat format, boolean hasSourceRecords, FailurePolicy policy) {
         this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
         this.rewritesKeys = hasSourceRecords && !Codecs.isStandard(format.key());
+        this.hasSourceRecords = hasSourceRecords;
         this.isSender = node.route() instanceof KeyRoute.Sent;
     }
 
@@ -63,6 +67,9 @@ final class RecordDecoder {
             // A change always has a value. Records without one were written by someone else.
             return null;
         }
+        if (hasSourceRecords && origin.hasAmbiguousNumber() && format.hasValues()) {
+            expectUnambiguousNumbers(raw.value(), format.value());
+        }
         Row row = format.hasChanges() ? ChangeCodec.decode(raw, format.value()) : raw;
         row = isEager ? deserialize(row, format) : row;
         if (rewritesKeys) {
@@ -86,6 +93,16 @@ final class RecordDecoder {
                     + " UsePartitionTimeOnInvalidTimestamp");
         }
         return row;
+    }
+
+    private static void expectUnambiguousNumbers(Field value, Codec<?> codec) {
+        try {
+            if (value.length() >= 0) {
+                codec.format().expectUnambiguousNumbers(value.bytes(), value.at(), value.length());
+            }
+        } catch (SerializationException e) {
+            throw new UnreadableRecord(codec, value.length(), e);
+        }
     }
 
     /** Deserializes a record. Serdes receive its headers, and their changes of them are kept. */

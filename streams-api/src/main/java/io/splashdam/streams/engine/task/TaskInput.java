@@ -206,10 +206,10 @@ public final class TaskInput {
         begin(sent.timestampMs(), sent.headers());
         wrap(sent.key(), format.key(), raw.key());
         wrap(sent.value(), format.value(), raw.value());
-        readWrapped();
         if (source != null) {
             origin.takeLine(source);
         }
+        readWrapped();
     }
 
     private static void wrap(Field sent, Codec<?> codec, Field into) {

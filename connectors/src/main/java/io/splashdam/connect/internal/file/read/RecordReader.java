@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.file.read;
 
+import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
@@ -7,6 +8,7 @@ import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.connect.internal.format.TextEncoding;
+import io.splashdam.connect.internal.parse.AmbiguousNumbers;
 import io.splashdam.connect.internal.parse.JsonElements;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -42,6 +44,10 @@ public final class RecordReader implements AutoCloseable {
     private final String fileName;
     private final RecordSettings settings;
     private final FileBuffer buffer;
+
+    /** Programs write semicolons where the comma is the decimal separator, but some English files have them too. */
+    private final boolean hasSemicolons;
+
     private RecordFormat format;
     private @Nullable TextEncoding encoding;
     private @Nullable Marks marks;
@@ -74,6 +80,7 @@ public final class RecordReader implements AutoCloseable {
         this.fileName = file.location().name();
         this.settings = settings;
         this.format = settings.format();
+        this.hasSemicolons = format instanceof CsvLines csv && csv.separator() == ';';
         this.buffer = new FileBuffer(file, position, known);
         this.position = position;
         this.line = line;
@@ -410,7 +417,11 @@ public final class RecordReader implements AutoCloseable {
         }
         boolean isFirstRow = format.hasColumns() && !hasPassedRow;
         hasPassedRow = true;
-        return new SourceRecord(-1, -1, parsed.key(), parsed.value(), List.of(lineHeader(isFirstRow)));
+        Header header = lineHeader(isFirstRow);
+        if (hasSemicolons && AmbiguousNumbers.mayOccurIn(parsed.value())) {
+            header = LineHeader.withAmbiguousNumber(header);
+        }
+        return new SourceRecord(-1, -1, parsed.key(), parsed.value(), List.of(header));
     }
 
     private Header lineHeader(boolean isFirstRow) {
