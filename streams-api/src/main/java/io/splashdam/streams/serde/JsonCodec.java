@@ -24,6 +24,7 @@ import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.JsonClass;
 import io.splashdam.streams.engine.values.JsonDoubts;
+import io.splashdam.streams.engine.values.KeyDecimals;
 import io.splashdam.streams.engine.values.Kotlin;
 import io.splashdam.streams.engine.values.SealedJson;
 import io.splashdam.streams.engine.values.SealedTypes;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +51,10 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private final ObjectWriter writer;
     private final boolean isOfKeys;
 
-    /** The codec of inputs and outputs, which writes the same bytes. It is this codec, unless this one reads stored values. */
+    /** True for stored keys. A function in this field would change the fingerprints of pipelines, which ignore flags. */
+    private final boolean normalizesDecimals;
+
+    /** The codec of inputs and outputs, which may copy the bytes of this one. It is this codec, unless this one is for state. */
     private final JsonCodec<T> ofTopics;
 
     /** Reads the same objects faster, but does not explain failures. Null with a mapper of the application. */
@@ -61,11 +66,15 @@ final class JsonCodec<T> implements CodecSerde<T> {
     /** Null until it is needed. */
     private @Nullable JsonCodec<T> ofKeys;
 
+    /** Is {@link #ofState} without its checks. Null until it is needed. */
+    private @Nullable JsonCodec<T> unchecked;
+
     /** Null until it is needed. */
     private volatile @Nullable Codec<T> ofState;
 
     JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules, boolean isOfKeys) {
         this.ofTopics = this;
+        this.normalizesDecimals = false;
         this.isOfKeys = isOfKeys;
         this.type = type;
         this.mapper = mapper;
@@ -79,18 +88,21 @@ final class JsonCodec<T> implements CodecSerde<T> {
         this.roundTrip = hasDefaultRules ? null : RoundTrip.never("it has a mapper of the application");
     }
 
-    /** Creates the codec of stored values, in which a primitive field that the class has gained is 0. */
+    /** Creates the codec of state. In values, a primitive field that the class has gained is 0. In keys, 7.50 is 7.5. */
     private JsonCodec(JsonCodec<T> ofTopics) {
         this.ofTopics = ofTopics;
-        this.isOfKeys = false;
+        this.isOfKeys = ofTopics.isOfKeys;
+        this.normalizesDecimals = isOfKeys;
         this.type = ofTopics.type;
         this.mapper = ofTopics.mapper;
         this.writer = ofTopics.writer;
-        this.reader = ofTopics.reader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
-        this.quickReader = ofTopics.quickReader == null
-                ? null
+        this.reader = isOfKeys
+                ? ofTopics.reader
+                : ofTopics.reader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+        this.quickReader = isOfKeys || ofTopics.quickReader == null
+                ? ofTopics.quickReader
                 : ofTopics.quickReader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
-        this.roundTrip = ofTopics.roundTrip;
+        this.roundTrip = isOfKeys ? null : ofTopics.roundTrip;
     }
 
     /** Adds the modules that keep the order of sets and the classes of elements, and that convert the classes of Kotlin. */
@@ -133,12 +145,25 @@ final class JsonCodec<T> implements CodecSerde<T> {
         return ofTopics;
     }
 
+    @Override
+    public Codec<T> forResults() {
+        return isOfKeys ? ofTopics.createUnchecked() : ofTopics;
+    }
+
+    /** A mapper of the application decides by itself how it writes decimals. */
+    private synchronized JsonCodec<T> createUnchecked() {
+        if (unchecked == null) {
+            unchecked = isOfKeys && quickReader == null ? this : new JsonCodec<>(this);
+        }
+        return unchecked;
+    }
+
     /** Synchronized, because the engine compares codecs. A mapper of the application is trusted, as any other serde is. */
     private synchronized Codec<T> createForState() {
         if (ofState == null) {
             JsonDoubts doubts =
                     quickReader == null ? null : new JsonDoubts(type, mapper, JacksonAnnotations::mayLoseValues);
-            JsonCodec<T> stored = isOfKeys ? this : new JsonCodec<>(this);
+            JsonCodec<T> stored = createUnchecked();
             ofState = doubts == null || doubts.isAlwaysPreserved()
                     ? stored
                     : new CheckedJson<>(stored, type, doubts, isOfKeys);
@@ -163,7 +188,8 @@ final class JsonCodec<T> implements CodecSerde<T> {
         SerdeMeter meter = SerdeMeter.enter();
         try {
             if (!writePlain(value, into)) {
-                byte[] bytes = isOfKeys ? SortingGenerator.write(writer, value) : writer.writeValueAsBytes(value);
+                byte[] bytes =
+                        isOfKeys ? SortingGenerator.write(writer, value, decimals()) : writer.writeValueAsBytes(value);
                 into.write(bytes, 0, bytes.length);
             }
         } catch (JsonProcessingException e) {
@@ -175,6 +201,10 @@ final class JsonCodec<T> implements CodecSerde<T> {
         }
     }
 
+    private UnaryOperator<BigDecimal> decimals() {
+        return normalizesDecimals ? KeyDecimals::normalize : UnaryOperator.identity();
+    }
+
     /** Returns false if Jackson has to write the value. Any other declared type than its class can change its JSON. */
     private boolean writePlain(T value, ByteSink into) {
         if (quickReader == null || !(value instanceof Record)) {
@@ -182,7 +212,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
         }
         PlainRecordWriter plain =
                 type == value.getClass() || type == Object.class ? PlainRecordWriter.of(value.getClass()) : null;
-        return plain != null && plain.write(value, into);
+        return plain != null && plain.write(value, decimals(), into);
     }
 
     @Override
@@ -297,7 +327,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private RoundTrip roundTrip() {
         RoundTrip known = roundTrip;
         if (known == null) {
-            known = RoundTrip.of(type, JsonSerde.DEFAULT_MAPPER);
+            known = RoundTrip.of(type, JsonSerde.DEFAULT_MAPPER, decimals());
             roundTrip = known;
         }
         return known;

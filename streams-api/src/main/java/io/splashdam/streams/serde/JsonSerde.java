@@ -38,6 +38,8 @@ import org.apache.kafka.common.serialization.Serializer;
  * <p>In a store or a repartition topic, an object that would behave differently after it has been read stops the
  * application. An example is a {@code TreeSet} with a comparator, which {@code StreamsBuilder.withTypes} can store.
  *
+ * <p>A {@code BigDecimal} in the key of a store or a repartition topic loses its trailing zeros, so 7.5 and 7.50 are one key.
+ *
  * <p>The text {@code null} in a topic is read like a tombstone.
  */
 public final class JsonSerde<T> implements Serde<T> {

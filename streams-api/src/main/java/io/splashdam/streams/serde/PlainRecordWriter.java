@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,11 +106,15 @@ final class PlainRecordWriter {
         return type == String.class ? String.class::cast : null;
     }
 
-    /** Returns false, and writes nothing, if the record is left to Jackson. */
-    boolean write(Object record, ByteSink into) {
+    /**
+     * Returns false, and writes nothing, if the record is left to Jackson.
+     *
+     * @param decimals returns the form in which a decimal is written
+     */
+    boolean write(Object record, UnaryOperator<BigDecimal> decimals, ByteSink into) {
         int start = into.size();
         for (Component component : components) {
-            if (!write(component, record, into)) {
+            if (!write(component, record, decimals, into)) {
                 into.truncate(start);
                 return false;
             }
@@ -118,15 +123,16 @@ final class PlainRecordWriter {
         return true;
     }
 
-    private static boolean write(Component component, Object record, ByteSink into) {
+    private static boolean write(
+            Component component, Object record, UnaryOperator<BigDecimal> decimals, ByteSink into) {
         into.write(component.start, 0, component.start.length);
         try {
             Object value = component.accessor.get(record);
             if (value != null && component.nested != null) {
-                return component.nested.write(value, into);
+                return component.nested.write(value, decimals, into);
             }
             return value == null || component.toText == null
-                    ? writeUnquoted(value, into)
+                    ? writeUnquoted(value instanceof BigDecimal number ? decimals.apply(number) : value, into)
                     : writeQuoted(component.toText.apply(value), into);
         } catch (Exception e) {
             // Jackson's message names the component.

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,10 +88,14 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
         return new RoundTrip(obstacle, value -> false);
     }
 
-    /** Examines a class for a mapper of {@link JsonSerde#newMapper} that has not been changed. */
-    static RoundTrip of(Class<?> type, ObjectMapper mapper) {
+    /**
+     * Examines a class for a mapper of {@link JsonSerde#newMapper} that has not been changed.
+     *
+     * @param decimals returns the form in which a decimal is written
+     */
+    static RoundTrip of(Class<?> type, ObjectMapper mapper, UnaryOperator<BigDecimal> decimals) {
         try {
-            return new RoundTrip(null, test(type, "the value", Set.of(), mapper));
+            return new RoundTrip(null, test(type, "the value", Set.of(), mapper, decimals));
         } catch (Obstacle e) {
             return never(e.getMessage());
         } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
@@ -99,7 +104,8 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
         }
     }
 
-    private static Predicate<Object> test(Type declared, String place, Set<Class<?>> owners, ObjectMapper mapper)
+    private static Predicate<Object> test(
+            Type declared, String place, Set<Class<?>> owners, ObjectMapper mapper, UnaryOperator<BigDecimal> decimals)
             throws Obstacle, IOException, ReflectiveOperationException {
         Class<?> type =
                 declared instanceof Class<?> plain ? methodType(plain).wrap().returnType() : Object.class;
@@ -110,7 +116,9 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
         } else if (type == BigInteger.class) {
             return value -> value.getClass() == BigInteger.class && ((BigInteger) value).bitLength() <= 3 * MAX_DIGITS;
         } else if (type == BigDecimal.class) {
-            return value -> value.getClass() == BigDecimal.class && isShort((BigDecimal) value);
+            return value -> value.getClass() == BigDecimal.class
+                    && isShort((BigDecimal) value)
+                    && decimals.apply((BigDecimal) value).equals(value);
         } else if (type.isEnum()) {
             for (Object constant : type.getEnumConstants()) {
                 if (!constant.equals(mapper.readValue(mapper.writeValueAsBytes(constant), type))) {
@@ -121,7 +129,7 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
         } else if (owners.contains(type)) {
             throw new Obstacle(place + " is recursive, and Jackson limits the depth");
         } else if (type.isRecord()) {
-            return testOfRecord(type, owners, mapper);
+            return testOfRecord(type, owners, mapper, decimals);
         }
         throw new Obstacle(place + " has the type " + declared.getTypeName().replaceAll("[\\w.$]*[.$]", "") + ", which "
                 + (type.getPackageName().equals("java.time") ? "JSON may not preserve" : "may be mutable"));
@@ -131,7 +139,8 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
         return number.precision() <= MAX_DIGITS && Math.abs((long) number.scale()) <= MAX_DIGITS;
     }
 
-    private static Predicate<Object> testOfRecord(Class<?> type, Set<Class<?>> outer, ObjectMapper mapper)
+    private static Predicate<Object> testOfRecord(
+            Class<?> type, Set<Class<?>> outer, ObjectMapper mapper, UnaryOperator<BigDecimal> decimals)
             throws Obstacle, IOException, ReflectiveOperationException {
         String annotation = JacksonAnnotations.firstWithEffect(type).orElse(null);
         if (annotation != null) {
@@ -147,8 +156,8 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
         MethodHandle[] accessors = new MethodHandle[components.length];
         for (int i = 0; i < components.length; i++) {
             String place = "the component " + components[i].getName() + " of " + type.getSimpleName();
-            accessors[i] =
-                    checked(components[i].getAccessor(), test(components[i].getGenericType(), place, owners, mapper));
+            accessors[i] = checked(
+                    components[i].getAccessor(), test(components[i].getGenericType(), place, owners, mapper, decimals));
         }
         Constructor<?> constructor = type.getDeclaredConstructor(
                 Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));

@@ -10,10 +10,13 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sorts the members of each map, set and JSON object by their text, after Jackson has written them. Annotations and the
@@ -21,19 +24,25 @@ import java.util.Set;
  */
 final class SortingGenerator extends JsonGeneratorDelegate {
     private final Text text;
+    private final UnaryOperator<BigDecimal> decimals;
 
-    private SortingGenerator(JsonGenerator generator, Text text) {
+    private SortingGenerator(JsonGenerator generator, Text text, UnaryOperator<BigDecimal> decimals) {
         super(generator, false);
         this.text = text;
+        this.decimals = decimals;
     }
 
-    /** Returns the sorted JSON of a key. */
-    static byte[] write(ObjectWriter writer, Object key) throws IOException {
+    /**
+     * Returns the sorted JSON of a key.
+     *
+     * @param decimals returns the form in which a decimal is written
+     */
+    static byte[] write(ObjectWriter writer, Object key, UnaryOperator<BigDecimal> decimals) throws IOException {
         var text = new Text();
         try (JsonGenerator plain = writer.createGenerator(text)) {
             boolean isJson =
                     JsonFactory.FORMAT_NAME_JSON.equals(writer.getFactory().getFormatName());
-            writer.writeValue(isJson ? new SortingGenerator(plain, text) : plain, key);
+            writer.writeValue(isJson ? new SortingGenerator(plain, text, decimals) : plain, key);
         }
         return text.toByteArray();
     }
@@ -51,6 +60,11 @@ final class SortingGenerator extends JsonGeneratorDelegate {
         if (currentValue() == null) {
             super.assignCurrentValue(value);
         }
+    }
+
+    @Override
+    public void writeNumber(@Nullable BigDecimal number) throws IOException {
+        super.writeNumber(number == null ? null : decimals.apply(number));
     }
 
     @Override

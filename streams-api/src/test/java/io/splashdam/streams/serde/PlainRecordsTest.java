@@ -93,7 +93,7 @@ class PlainRecordsTest {
             Object value = values.of(type);
             var sink = new ByteSink(1);
             sink.writeByte('[');
-            boolean isWritten = PlainRecordWriter.of(type).write(value, sink);
+            boolean isWritten = PlainRecordWriter.of(type).write(value, number -> number, sink);
             assertThat(new String(sink.array(), 0, sink.size(), ISO_8859_1))
                     .as("-Dseed=%d", seed)
                     .isEqualTo("[" + (isWritten ? new String(mapper.writeValueAsBytes(value), ISO_8859_1) : ""));

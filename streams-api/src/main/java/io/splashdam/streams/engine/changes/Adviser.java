@@ -137,11 +137,14 @@ record Adviser(FillCheck fills, Optional<StateChange> exchange, List<String> all
         return comparison.declared().stores().stream()
                 .filter(store -> store.name().equals(change.name())
                         && change.confirmation().contains("@"))
-                .flatMap(store -> Stream.concat(
+                .flatMap(store -> Stream.of(
                         store.definition().effectsSince(before(comparison, change)),
                         comparison
                                 .changedKeyFields(store)
-                                .map(field -> "Keys with other fields do not find the existing entries.")));
+                                .map(field -> "Keys with other fields do not find the existing entries."),
+                        comparison.changedKey(store).stream()
+                                .map(key -> "Entries whose keys have another form are no longer found.")))
+                .flatMap(each -> each);
     }
 
     /** Warns if a store loses its data, while a store that may be derived from it keeps its own. */

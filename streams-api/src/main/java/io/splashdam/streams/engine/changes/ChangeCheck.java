@@ -105,6 +105,7 @@ public final class ChangeCheck {
                         any -> 0,
                         any -> Set.of(),
                         (store, classes) -> false,
+                        (store, keys) -> Optional.empty(),
                         (store, before, now) -> false)
                 : new StateReader(logClient, applicationId)
                         .read(topics, definitions, schemas, Comparison.storedNames(declared, names));

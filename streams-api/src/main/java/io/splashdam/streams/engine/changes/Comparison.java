@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,6 +67,30 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                 .filter(field -> store.definition().differs(field, stored.definition(name)))
                 .filter(field -> field.equals(StoreDefinition.KEY_FIELDS)
                         || stored.keyFields().apply(name).contains(field));
+    }
+
+    /** Returns the reason why a store would not find one of its keys, although their serde and their fields are the same. */
+    Optional<String> changedKey(DeclaredState.Store store) {
+        String name = names.storedName(store.name());
+        StoreDefinition before = stored.definition(name);
+        StoreKeys keys = store.keys();
+        if (keys == null
+                || !before.isKnown()
+                || keys.forms().lostSince(before).isEmpty()
+                || Stream.of(StoreDefinition.KIND, StoreDefinition.KEYS)
+                        .anyMatch(field -> store.definition().differs(field, before))
+                || Stream.concat(changedKeyFields(store), lostTypes(store))
+                        .findAny()
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        List<String> lost = keys.forms().lostSince(before);
+        if (!lost.isEmpty()
+                && before.get(StoreDefinition.CHANGELOG).equals(StoreDefinition.NONE)
+                && stored.hasData(name)) {
+            return Optional.of("it has no changelog, and its keys may contain " + String.join(", ", lost));
+        }
+        return stored.changedKey().apply(name, keys);
     }
 
     /** Returns {@link StoreDefinition#TYPES} if the entries of a store may contain a class that is no longer declared. */
@@ -153,6 +178,13 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
                                         .toList(),
                                 stored.definitions().values())
                 : List.of();
+        Optional<String> changedKey = changedKey(store);
+        if (changedKey.isPresent()) {
+            List<String> all = Stream.concat(changes.stream(), Stream.of("form of keys (" + changedKey.get() + ")"))
+                    .toList();
+            return Objects.requireNonNullElseGet(
+                    ofSchemas(store, before, all), () -> ofChangedStore(store, before, all));
+        }
         StateChange unreadable = ofSchemas(store, before, changes);
         if (unreadable != null && (isFromInput || stored.hasData(storedName))) {
             return unreadable;

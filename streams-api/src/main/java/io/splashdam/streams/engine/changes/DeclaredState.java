@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,6 +56,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
      * @param topicsOfTask the topics directly before it, by their names in the topology
      * @param schemas of its keys and its values, as far as their serdes have one
      * @param classes of its values; null unless they are written as JSON
+     * @param keys null unless they are written as JSON, have {@link KeyForms}, and outlast the process
      * @param isRoutedByKey true if the planner brings all records of its tasks to the entries with their keys
      */
     record Store(
@@ -68,6 +70,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             List<String> topicsOfTask,
             List<StoreSchemas> schemas,
             @Nullable StoreClasses classes,
+            @Nullable StoreKeys keys,
             boolean isRoutedByKey) {
         /** Returns how messages name it, such as {@code store of count (Pages.java:30)}. */
         String label() {
@@ -177,8 +180,13 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                 readers,
                 hashedKeys(topology.storeSerdes(spec.name()), settings.serdes()));
         fields.putAll(meaning.fields());
+        StoreKeys storeKeys = null;
         if ((spec.isLogged() || spec.type() != StoreType.BuiltIn.IN_MEMORY)
                 && subTopology.storesByKey().contains(spec.name())) {
+            storeKeys = storeKeys(topology, subTopology, spec, settings.serdes());
+            fields.put(
+                    StoreDefinition.KEY_FORMS,
+                    storeKeys == null ? "" : storeKeys.forms().text());
             int tasks = plan.tasks().partitions().getOrDefault(subTopology.id(), 0);
             fields.put(StoreDefinition.TASKS, tasks == 0 ? "" : String.valueOf(tasks));
         }
@@ -214,12 +222,34 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
                         subTopology.storesByKey().contains(spec.name()),
                         settings.serdes()),
                 StoreClasses.of(values(topology.storeSerdes(spec.name()), settings.serdes())),
+                storeKeys,
                 subTopology.storesByKey().contains(spec.name())
                         && subTopology.sources().stream()
                                 .anyMatch(source -> !(source.route() instanceof KeyRoute.Direct))
                         && !fields.getOrDefault(StoreDefinition.LOOKUPS, "").contains(Placement.PARTITIONER)
                         && !fields.getOrDefault(StoreDefinition.PLACEMENT, "").contains(Placement.PARTITIONER)
                         && writers.stream().noneMatch(node -> node.operator().isCustom()));
+    }
+
+    private static @Nullable StoreKeys storeKeys(
+            ProcessorTopology topology, SubTopology subTopology, StoreSpec spec, DefaultSerdes defaults) {
+        StoreSerdes serdes = topology.storeSerdes(spec.name());
+        KeyForms forms = KeyForms.of(defaults.keyOrDefault(serdes.key()));
+        if (forms == null) {
+            return null;
+        }
+        Map<String, KeyForms> repartitions = new TreeMap<>();
+        for (SourceNode source : subTopology.sources()) {
+            // The keys of an input are serialized again, also behind an inserted exchange.
+            if (!(source.route() instanceof KeyRoute.Received)) {
+                source.topics().stream()
+                        .filter(topology::isRepartition)
+                        .forEach(topic -> repartitions.computeIfAbsent(
+                                topic, any -> KeyForms.of(defaults.keyOrDefault(source.keySerde()))));
+            }
+        }
+        return new StoreKeys(
+                forms, serdes.keyLayout(), spec.shape().kind().suffixBytes(), spec.sourceTopic(), repartitions);
     }
 
     /** Returns the serde that places keys without one. Declared types are hashed like the keys of the store. */

@@ -76,6 +76,8 @@ public final class StateReader {
                 tasks,
                 store -> samples.keyFields(EngineConfig.changelogTopic(applicationId, store)),
                 new HeldClasses(logClient, applicationId)::holdsAny,
+                new ChangedKeys(
+                        logClient, applicationId, topics, each -> offsets().getOrDefault(each, 0L))::find,
                 (store, before, now) -> {
                     String changelog = EngineConfig.changelogTopic(applicationId, store);
                     StoreDefinition stored = definitions.getOrDefault(store, StoreDefinition.UNKNOWN);

@@ -51,7 +51,7 @@ final class StoreClasses {
                 : null;
     }
 
-    private static ObjectMapper defaultMapper() {
+    static ObjectMapper defaultMapper() {
         return Objects.requireNonNull(
                         Codecs.forStore(JsonSerde.of(Object.class), "").jsonClass())
                 .mapper();

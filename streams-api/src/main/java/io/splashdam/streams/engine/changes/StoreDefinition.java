@@ -35,6 +35,9 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The fields of JSON keys. With declared types, each class has {@link #keyFields its own entry}, also if it is no key. */
     static final String KEY_FIELDS = "key.fields";
 
+    /** See {@link KeyForms}. */
+    static final String KEY_FORMS = "key.forms";
+
     /** The class of the serde of the values. */
     public static final String VALUES = "values";
 

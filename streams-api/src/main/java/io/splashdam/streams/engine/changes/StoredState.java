@@ -4,7 +4,9 @@ import io.splashdam.streams.engine.dsl.GeneratedNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  * @param changelogTasks returns the number of tasks that have written the changelog of a store
  * @param keyFields returns {@link StoreDefinition#keyFields} for the tags in the keys of a store
  * @param holdsClass tests whether the changelog of a store contains one of some declared classes
+ * @param changedKey returns {@link ChangedKeys#find}
  * @param keyMoves compares two {@linkplain Placement placements} of a store
  */
 record StoredState(
@@ -38,6 +41,7 @@ record StoredState(
         ToIntFunction<String> changelogTasks,
         Function<String, Set<String>> keyFields,
         BiPredicate<String, Set<String>> holdsClass,
+        BiFunction<String, StoreKeys, Optional<String>> changedKey,
         KeyMoves keyMoves) {
     interface KeyMoves {
         boolean movesKeys(String store, String before, String now);

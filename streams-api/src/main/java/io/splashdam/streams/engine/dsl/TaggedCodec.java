@@ -49,6 +49,11 @@ public final class TaggedCodec implements CodecSerde<Object> {
     /** Is this codec if it writes no tags. */
     private final TaggedCodec forOutput;
 
+    /** Is this codec if it writes the keys of a store without tags. */
+    private final TaggedCodec forResults;
+
+    private final boolean isOfResults;
+
     private final Map<Class<?>, Form> forms = new ConcurrentHashMap<>();
 
     /**
@@ -62,16 +67,18 @@ public final class TaggedCodec implements CodecSerde<Object> {
             @Nullable Composite components,
             boolean isOpen) {}
 
-    private TaggedCodec(DeclaredTypes types, boolean isKey, String tagStart) {
+    private TaggedCodec(DeclaredTypes types, boolean isKey, String tagStart, boolean isOfResults) {
         this.types = types;
         this.containers = new Containers(types);
         this.isKey = isKey;
         this.tagStart = tagStart.getBytes(ISO_8859_1);
-        this.forOutput = tagStart.isEmpty() ? this : new TaggedCodec(types, isKey, "");
+        this.forOutput = tagStart.isEmpty() ? this : new TaggedCodec(types, isKey, "", false);
+        this.forResults = isOfResults ? this : new TaggedCodec(types, isKey, "", true);
+        this.isOfResults = isOfResults;
     }
 
     static Serde<Object> serde(DeclaredTypes types, boolean isKey) {
-        var codec = new TaggedCodec(types, isKey, isKey ? PartitionHash.KEY_TAG : "\377");
+        var codec = new TaggedCodec(types, isKey, isKey ? PartitionHash.KEY_TAG : "\377", false);
         return Codecs.sides(codec.serializer(), codec.deserializer());
     }
 
@@ -283,12 +290,21 @@ public final class TaggedCodec implements CodecSerde<Object> {
     @SuppressWarnings("unchecked")
     private Codec<Object> codec(Serde<?> serde) {
         var codec = (Codec<Object>) Codecs.forStore(serde, "");
-        return isKey ? codec.forKeys() : codec;
+        if (!isKey) {
+            return codec;
+        }
+        boolean isStored = isOfResults || tagStart.length > 0;
+        return isStored ? codec.forKeys().forResults() : codec.forKeys();
     }
 
     @Override
     public Codec<Object> forOutput() {
         return forOutput;
+    }
+
+    @Override
+    public Codec<Object> forResults() {
+        return forResults;
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.restore.TaskStores;
+import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.stores.own.StoreEnvironment;
@@ -48,6 +49,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,13 +173,20 @@ public final class GlobalStores implements AutoCloseable {
      */
     private String contents(SubTopology subTopology) {
         StoreSerdes chosen = topology.storeSerdes(subTopology.stores().get(0).name());
-        return Stream.of(
-                        chosen.key() != null ? chosen.key() : serdes.key(),
-                        chosen.value() != null ? chosen.value() : serdes.value())
+        Serde<?> keys = serdes.keyOrDefault(chosen.key());
+        // A store without this text may have keys such as 7.50, which no lookup finds.
+        String decimals = keys != null
+                        && Codecs.withoutWindow(Codecs.forStore(keys, ""))
+                                        .format()
+                                        .jsonClass()
+                                != null
+                ? " normalized decimals"
+                : "";
+        return Stream.of(keys, chosen.value() != null ? chosen.value() : serdes.value())
                 .flatMap(serde -> Stream.ofNullable(RegistrySerde.of(serde)))
                 .map(serde -> " " + UUID.nameUUIDFromBytes(serde.storedSchema().getBytes(StandardCharsets.UTF_8)))
                 .collect(
-                        Collectors.joining("", " " + subTopology.stores().get(0).storedName(), ""));
+                        Collectors.joining("", " " + subTopology.stores().get(0).storedName(), decimals));
     }
 
     private int partitions(SubTopology subTopology) {

@@ -88,6 +88,11 @@ public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubt
     }
 
     @Override
+    public Codec<T> forResults() {
+        return json.forResults();
+    }
+
+    @Override
     public Map<String, String> fields() {
         return json.fields();
     }

@@ -101,9 +101,15 @@ public interface Codec<T> {
         return this;
     }
 
+    /** Like {@link #forOutput}, for the keys of a store. Their decimals have the form that they have in that store. */
+    default Codec<T> forResults() {
+        return forOutput();
+    }
+
     /**
-     * Returns the codec for stores and repartition topics. It writes the same bytes, but refuses an object that would not
-     * be read as it was written (ADR 180). It reads a missing primitive field as 0 (ADR 229). Each call has the same result.
+     * Returns the codec for stores and repartition topics. It writes the same bytes, except that the decimals in keys lose their
+     * trailing zeros. It refuses an object that would not be read as it was written (ADR 180), and reads a missing primitive
+     * field as 0 (ADR 229). Each call has the same result.
      */
     default Codec<T> forState() {
         return this;

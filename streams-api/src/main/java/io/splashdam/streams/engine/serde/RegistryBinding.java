@@ -47,10 +47,12 @@ public final class RegistryBinding {
         PLACED_KEY,
         VALUE,
         OUTPUT_KEY,
+        /** An output key that is also the key of a store. */
+        RESULT_KEY,
         OUTPUT_VALUE;
 
         boolean isOutput() {
-            return this == OUTPUT_KEY || this == OUTPUT_VALUE;
+            return this == OUTPUT_KEY || this == RESULT_KEY || this == OUTPUT_VALUE;
         }
 
         boolean isKey() {
@@ -108,7 +110,8 @@ public final class RegistryBinding {
     @SuppressWarnings({"unchecked", "ReferenceEquality"})
     public <T> Serde<T> bind(Serde<T> serde, Role role) {
         if (serde instanceof CodecSerde<T> codec) {
-            return !role.isOutput() && codec.forState() instanceof CodecSerde<T> checked ? checked : serde;
+            Codec<T> bound = role == Role.RESULT_KEY ? codec.forResults() : role.isOutput() ? codec : codec.forState();
+            return bound instanceof CodecSerde<T> replaced ? replaced : serde;
         }
         Serializer<T> writer = serde.serializer();
         Deserializer<T> reader = serde.deserializer();
@@ -144,7 +147,9 @@ public final class RegistryBinding {
         }
         if (side instanceof CodecAdapter<?> adapter) {
             Codec<?> codec = role.isKey() ? adapter.codec().forKeys() : adapter.codec();
-            Codec<?> bound = role.isOutput() ? codec.forOutput() : codec.forState();
+            Codec<?> bound = role == Role.RESULT_KEY
+                    ? codec.forResults()
+                    : role.isOutput() ? codec.forOutput() : codec.forState();
             return bound.equals(adapter.codec()) ? side : (S) new CodecAdapter<>(bound);
         }
         if (side.getClass().getSuperclass() != Object.class) {

@@ -68,11 +68,15 @@ public record DefaultSerdes(
         return registry.bind(present("key", node, chosen, key), Role.PLACED_KEY);
     }
 
-    /** Returns the key serde of an output topic, for which a default precedes an {@link InheritedSerde}. */
-    Serde<?> outputKey(String node, @Nullable Serde<?> chosen) {
+    /**
+     * Returns the key serde of an output topic, for which a default precedes an {@link InheritedSerde}.
+     *
+     * @param isOfStore true if the keys are those of a store
+     */
+    Serde<?> outputKey(String node, @Nullable Serde<?> chosen, boolean isOfStore) {
         return registry.bind(
                 present("key", node, chosen instanceof InheritedSerde && key != null ? null : chosen, key),
-                Role.OUTPUT_KEY);
+                isOfStore ? Role.RESULT_KEY : Role.OUTPUT_KEY);
     }
 
     /** Returns the value serde of an output topic, for which a default precedes an {@link InheritedSerde}. */

@@ -5,8 +5,10 @@ import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowPartitioner;
+import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.topology.KeyRoute;
+import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * because windows lie in the partition of their plain key.
  */
 public final class JoinPlacement {
+    private static final Set<OperatorKind> NEW_KEYS =
+            Set.of(OperatorKind.SELECT_KEY, OperatorKind.MAP, OperatorKind.FLAT_MAP, OperatorKind.PROCESSOR);
+
     private final ProcessorTopology topology;
     private final DefaultSerdes serdes;
     private final ToIntFunction<String> partitions;
@@ -55,6 +60,13 @@ public final class JoinPlacement {
     public static void check(ProcessorTopology topology, DefaultSerdes serdes, ToIntFunction<String> hashedPartitions) {
         JoinPlacement placement = new JoinPlacement(topology, serdes, hashedPartitions);
         placement.meetingWindows.stream().flatMap(placement::sinksOf).forEach(placement::place);
+    }
+
+    /** Returns true if an operator of the DSL has stored records under the keys that reach a sink. */
+    boolean hasKeysOfStore(SinkNode sink) {
+        return new Upstream(topology)
+                .upTo(List.of(sink), node -> NEW_KEYS.stream().anyMatch(kind -> kind.is(node)))
+                .anyMatch(node -> node instanceof ProcessorNode processor && processor.mayWrite(processor.stores()));
     }
 
     /**

@@ -54,7 +54,7 @@ final class SinkBuilder {
     Operator build(SinkNode sink) {
         DefaultSerdes serdes = environment.serdes();
         if (sink.topicExtractor() instanceof RowTopicExtractor topics) {
-            Serde<?> keySerde = serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde());
+            Serde<?> keySerde = outputKey(sink);
             Serde<?> valueSerde = serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde());
             return new DynamicTopicSink(sink.name(), context.policy, topics, topic -> {
                 RecordFormat format = formats.ofOutput(topic, keySerde, valueSerde);
@@ -75,7 +75,7 @@ final class SinkBuilder {
                 ? formats.of(sink.name(), topic, sink.keySerde(), sink.valueSerde())
                 : formats.ofOutput(
                         topic,
-                        serdes.outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde()),
+                        outputKey(sink),
                         serdes.outputValue(RequiredSerdes.user(topology, sink.name()), sink.valueSerde()));
         TopicSink operator = new TopicSink(
                 placement.place(sink), formats.topicInLog(topic), target, format, context.policy, partition);
@@ -99,6 +99,12 @@ final class SinkBuilder {
         }
         addOrderHeaders(sink, operator);
         return operator;
+    }
+
+    private Serde<?> outputKey(SinkNode sink) {
+        return environment
+                .serdes()
+                .outputKey(RequiredSerdes.user(topology, sink.name()), sink.keySerde(), placement.hasKeysOfStore(sink));
     }
 
     /** Makes a sink write the position or the writer of each record, if the readers of its topic need that. */

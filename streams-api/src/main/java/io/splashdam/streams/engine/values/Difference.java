@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.values;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Field;
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -37,7 +38,7 @@ public final class Difference {
     /**
      * Checks that a copy behaves as the original does.
      *
-     * @param isKey true if sets and maps may lose their class and their order, because equal keys have equal bytes
+     * @param isKey true if sets and maps may lose their class and their order, and decimals their scale, because equal keys have equal bytes
      * @throws LostValue for the first difference
      */
     public static void expectNone(Object original, @Nullable Object copy, boolean isKey) {
@@ -61,6 +62,10 @@ public final class Difference {
             compareElements(original, copy);
         } else if (original.getClass() != copy.getClass()) {
             throw original instanceof Enum ? changed(original, copy) : otherClass(original, copy);
+        } else if (isKey && original instanceof BigDecimal number) {
+            if (number.compareTo((BigDecimal) copy) != 0) {
+                throw changed(original, copy);
+            }
         } else if (original instanceof Optional<?> optional) {
             compare(optional.orElse(null), ((Optional<?>) copy).orElse(null));
         } else if (original instanceof Object[] array) {
@@ -122,7 +127,13 @@ public final class Difference {
         int index = 0;
         for (Object element : elements) {
             Object next = inOrder.next();
-            compareAt(index++, element, equalCopies.isEmpty() ? next : equalCopies.getOrDefault(element, next));
+            Object stored = isKey && element instanceof BigDecimal number ? KeyDecimals.normalize(number) : element;
+            compareAt(
+                    index++,
+                    element,
+                    equalCopies.isEmpty()
+                            ? next
+                            : equalCopies.getOrDefault(element, equalCopies.getOrDefault(stored, next)));
         }
     }
 

@@ -86,7 +86,7 @@ class TaggedCodecTest {
 
     @Test
     void everyValueIsReadAsItWasWrittenWhateverTheOrderOfTheDeclaration() {
-        var price = new BigDecimal("1.10");
+        var price = new BigDecimal("1.25");
         List<List<?>> groups = List.of(
                 List.of("", "\u00fflong:", 'c', true, 1, 1L, -1L, (short) 1, 1f, Double.NaN, price, new UUID(1, 2)),
                 List.of(Instant.ofEpochSecond(1, 2), LocalDate.EPOCH, Size.SMALL, ROUTE, new Opened()),

@@ -280,14 +280,16 @@ class ValuesComeBackTest {
                     .forEach(decimal -> records.add(
                             new Scalars('\0', Byte.MIN_VALUE, Short.MIN_VALUE, (float) d, d, decimal, null)));
         }
+        Map<String, String> inKeys = Map.of("1.10", "1.1", "1E+3", "1000", "0.000", "0");
         for (Record record : records) {
-            for (Codec<Object> codec :
-                    List.of(json(record.getClass(), Role.VALUE), json(record.getClass(), Role.KEY))) {
-                assertThat(copy(record, codec)).isEqualTo(record);
-            }
-            for (Codec<Object> codec : List.of(VALUES, KEYS)) {
-                assertThat(copy(new Any(record), codec)).isEqualTo(new Any(record));
-            }
+            Record key = record instanceof Scalars all
+                    ? new Scalars(
+                            all.c, all.b, all.s, all.f, all.d, new BigDecimal(inKeys.get(all.decimal.toString())), null)
+                    : record;
+            assertThat(copy(record, json(record.getClass(), Role.VALUE))).isEqualTo(record);
+            assertThat(copy(record, json(record.getClass(), Role.KEY))).isEqualTo(key);
+            assertThat(copy(new Any(record), VALUES)).isEqualTo(new Any(record));
+            assertThat(copy(new Any(record), KEYS)).isEqualTo(new Any(key));
         }
         assertThat(copy(new Scalars('c', (byte) 1, (short) 1, 1, 1, null, new byte[] {-1}), VALUES).bytes)
                 .containsExactly(-1);
