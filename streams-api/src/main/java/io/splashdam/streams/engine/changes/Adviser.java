@@ -83,7 +83,7 @@ record Adviser(FillCheck fills, Optional<StateChange> exchange, List<String> all
                 "To let each store use the data under its own name,", StateNames.SETTING, name + "=" + name));
     }
 
-    /** Returns the remedies for records that would reach other tasks, or reach them in another order. */
+    /** Returns the remedies for records that would miss their entries, or reach them in another order. */
     private static List<Advice> placement(Comparison comparison) {
         List<Advice> advice = new ArrayList<>();
         comparison
@@ -96,6 +96,13 @@ record Adviser(FillCheck fills, Optional<StateChange> exchange, List<String> all
                 .anyMatch(store -> !comparison.movedKeys(store).isEmpty())) {
             advice.add(new Advice("With another partitioning, keys can reach tasks that do not have their entries."
                     + " Keep the repartitionings as they were: mapValues and processValues cause none."));
+        }
+        if (comparison.declared().stores().stream()
+                .anyMatch(store -> store.keys() != null
+                        && store.keys().forms().hasConstants()
+                        && comparison.changedKey(store).isPresent())) {
+            advice.add(new Advice(
+                    "If you have renamed an enum constant, keep its stored name with @JsonProperty(\"OLD_NAME\")."));
         }
         if (comparison.losesOrder()) {
             advice.add(new Advice(

@@ -76,7 +76,7 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
         StoreKeys keys = store.keys();
         if (keys == null
                 || !before.isKnown()
-                || keys.forms().lostSince(before).isEmpty()
+                || keys.forms().includeThoseOf(before)
                 || Stream.of(StoreDefinition.KIND, StoreDefinition.KEYS)
                         .anyMatch(field -> store.definition().differs(field, before))
                 || Stream.concat(changedKeyFields(store), lostTypes(store))

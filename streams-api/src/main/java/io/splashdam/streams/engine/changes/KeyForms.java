@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a stored key still has the bytes that {@code JsonSerde} or {@code withTypes} writes for it. Otherwise its
- * entry would never be found again. The definition of a store lists the forms that its keys can contain, and the keys are only
- * read if that list is absent, or has a form that is gone. Used by one thread.
+ * entry would never be found again. The definition of a store lists the forms that its keys can contain: decimals and enum constants.
+ * The keys are only read if that list is absent, or has a form that is gone. Used by one thread.
  */
 final class KeyForms {
     /** Stands for decimals without trailing zeros. */
@@ -42,7 +42,7 @@ final class KeyForms {
         Stream.concat(
                         shapes.roots().values().stream(),
                         shapes.classes().values().stream().flatMap(List::stream).map(Member::shape))
-                .forEach(shape -> add(shape));
+                .forEach(shape -> add(shape, shapes));
         if (codec instanceof TaggedCodec) {
             // A decimal needs no declaration.
             forms.add(DECIMAL);
@@ -66,8 +66,11 @@ final class KeyForms {
         return found.forms.isEmpty() ? null : found;
     }
 
-    private void add(Shape shape) {
-        shape.components().forEach(component -> add(component));
+    private void add(Shape shape, ClassShapes shapes) {
+        shape.components().forEach(component -> add(component, shapes));
+        if (shape.kind() == Kind.ENUM) {
+            shapes.membersOf(shape).forEach(constant -> forms.add(shape.label() + "." + constant.name()));
+        }
         // The content of a class with its own format is unknown.
         if (shape.kind() == Kind.CUSTOM
                 || (shape.kind() == Kind.SCALAR && shape.name().equals(DECIMAL))) {
@@ -80,10 +83,26 @@ final class KeyForms {
         return String.join(",", forms);
     }
 
+    boolean hasConstants() {
+        return forms.stream().anyMatch(form -> !form.equals(DECIMAL));
+    }
+
     /** Returns what the keys of an earlier definition may contain that is no longer written, in words. */
     List<String> lostSince(StoreDefinition before) {
-        boolean isRecorded = !before.get(StoreDefinition.KEY_FORMS).isEmpty();
-        return isRecorded ? List.of() : List.of("decimals with trailing zeros");
+        String recorded = before.get(StoreDefinition.KEY_FORMS);
+        if (recorded.isEmpty()) {
+            return forms.contains(DECIMAL) ? List.of("decimals with trailing zeros") : List.of();
+        }
+        // A name may contain a comma, so both lists are split.
+        Set<String> lost = new TreeSet<>(List.of(recorded.split(",")));
+        lost.removeAll(Set.copyOf(List.of(text().split(","))));
+        return List.copyOf(lost);
+    }
+
+    /** Returns true if an earlier definition proves that all of its keys are still written alike. */
+    boolean includeThoseOf(StoreDefinition before) {
+        return !before.get(StoreDefinition.KEY_FORMS).isEmpty()
+                && lostSince(before).isEmpty();
     }
 
     /** Returns the reason why the entry of a stored key would not be found, or null if it would. */
