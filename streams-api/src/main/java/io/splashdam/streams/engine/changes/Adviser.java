@@ -83,7 +83,7 @@ record Adviser(FillCheck fills, Optional<StateChange> exchange, List<String> all
                 "To let each store use the data under its own name,", StateNames.SETTING, name + "=" + name));
     }
 
-    /** Returns the remedies for records that would reach other tasks, or reach them in another order. */
+    /** Returns the remedies for records that would miss their entries, or reach them in another order. */
     private static List<Advice> placement(Comparison comparison) {
         List<Advice> advice = new ArrayList<>();
         comparison
@@ -96,6 +96,13 @@ record Adviser(FillCheck fills, Optional<StateChange> exchange, List<String> all
                 .anyMatch(store -> !comparison.movedKeys(store).isEmpty())) {
             advice.add(new Advice("With another partitioning, keys can reach tasks that do not have their entries."
                     + " Keep the repartitionings as they were: mapValues and processValues cause none."));
+        }
+        if (comparison.declared().stores().stream()
+                .anyMatch(store -> store.keys() != null
+                        && store.keys().forms().hasConstants()
+                        && comparison.changedKey(store).isPresent())) {
+            advice.add(new Advice(
+                    "If you have renamed an enum constant, keep its stored name with @JsonProperty(\"OLD_NAME\")."));
         }
         if (comparison.losesOrder()) {
             advice.add(new Advice(
@@ -137,11 +144,14 @@ record Adviser(FillCheck fills, Optional<StateChange> exchange, List<String> all
         return comparison.declared().stores().stream()
                 .filter(store -> store.name().equals(change.name())
                         && change.confirmation().contains("@"))
-                .flatMap(store -> Stream.concat(
+                .flatMap(store -> Stream.of(
                         store.definition().effectsSince(before(comparison, change)),
                         comparison
                                 .changedKeyFields(store)
-                                .map(field -> "Keys with other fields do not find the existing entries.")));
+                                .map(field -> "Keys with other fields do not find the existing entries."),
+                        comparison.changedKey(store).stream()
+                                .map(key -> "Entries whose keys have another form are no longer found.")))
+                .flatMap(each -> each);
     }
 
     /** Warns if a store loses its data, while a store that may be derived from it keeps its own. */
