@@ -52,6 +52,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
@@ -74,6 +75,8 @@ class PausedPartsIT {
     Path temp;
 
     record Order(long cents) {}
+
+    private final List<Long> rejectedOffsets = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void stop() {
@@ -412,6 +415,7 @@ class PausedPartsIT {
             pipeline.skip(awaitPaused(pipeline));
             awaitRow("page", "short");
             assertThat(read("shop-dead-letters")).containsExactly("too long", "too long");
+            assertThat(rejectedOffsets).hasSize(2);
         }
     }
 
@@ -525,6 +529,7 @@ class PausedPartsIT {
             }
             for (SinkRecord record : records) {
                 if (text(record.value()).equals("too long")) {
+                    rejectedOffsets.add(record.offset());
                     throw new RejectedRecords(Map.of(record, "the column is too narrow"));
                 }
             }

@@ -292,7 +292,7 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
         if (pause == null || record == null || !pause.recordName().equals(recordName)) {
             return false;
         }
-        // The record fails once more, and its part then finds the decision.
+        // A paused sink looks for the decision before it writes. In other parts, the record fails once more.
         skips.allow(part, pause.deadLetterTopic(), record, pause.cause());
         pauseLog.resume(part);
         return true;

@@ -84,11 +84,20 @@ final class DeadLetters {
         }
         String place = record.partition() + " offset " + record.offset() + LineHeader.suffix(line);
         describe(headers, "TASK_PUT", place, reason);
-        TopicPartition read = record.partition();
-        String topic = topicOf(new FailedRecord(read.topic(), read.partition(), record.offset(), ""), place, reason);
+        String topic = topicOf(failed(record), place, reason);
         if (topic != null) {
             write(outputs, topic, place, record.key(), record.value(), headers, record.timestampMs());
         }
+    }
+
+    /** Returns true if a user has allowed a record that a sink has rejected to be skipped. */
+    boolean isSkipped(SinkRecord record, String reason) {
+        return supervisor.get().deadLetterTopic(connector, failed(record), Printable.line(reason)) != null;
+    }
+
+    private static FailedRecord failed(SinkRecord record) {
+        TopicPartition read = record.partition();
+        return new FailedRecord(read.topic(), read.partition(), record.offset(), "");
     }
 
     private void describe(List<Header> headers, String stage, String place, String reason) {

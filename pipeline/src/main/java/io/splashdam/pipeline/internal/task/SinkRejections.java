@@ -7,10 +7,13 @@ import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Header;
 import org.slf4j.Logger;
@@ -31,6 +34,9 @@ final class SinkRejections {
     /** The records whose dead letters are committed, but whose offsets are not. They are read again after a failure. */
     private final Set<Place> lettered = new HashSet<>();
 
+    /** The reasons of the records at which the sink has paused, until their offsets are committed. */
+    private final Map<Place, String> pausedAt = new HashMap<>();
+
     private record Place(String topicId, TopicPartition partition, long offset) {
         static Place of(SinkRecord record) {
             return new Place(record.topicId(), record.partition(), record.offset());
@@ -42,6 +48,20 @@ final class SinkRejections {
         this.deadLetters = deadLetters;
         this.pending = pending;
         this.withdrawal = withdrawal;
+    }
+
+    /** Rejects the records that a user has skipped during a pause, so that the target does not get them again. */
+    void expectNoneSkipped(List<SinkRecord> records) throws RejectedRecords {
+        Map<SinkRecord, String> skipped = new IdentityHashMap<>();
+        for (SinkRecord record : pausedAt.isEmpty() ? List.<SinkRecord>of() : records) {
+            String reason = pausedAt.get(Place.of(record));
+            if (reason != null && deadLetters.isSkipped(record, reason)) {
+                skipped.put(record, reason);
+            }
+        }
+        if (!skipped.isEmpty()) {
+            throw new RejectedRecords(skipped);
+        }
     }
 
     /**
@@ -64,7 +84,12 @@ final class SinkRejections {
             String topicId = topicIds.getOrDefault(record.partition().topic(), "");
             if (reason != null && !withdrawal.get().includes(record, topicId)) {
                 Header line = LineHeader.find(pending.allHeaders(record));
-                deadLetters.reject(commit, record, line, reason, isIdempotent);
+                try {
+                    deadLetters.reject(commit, record, line, reason, isIdempotent);
+                } catch (BadRecordException e) {
+                    pausedAt.put(Place.of(record), reason);
+                    throw e;
+                }
                 written.add(Place.of(record));
             } else if (reason != null && Withdrawal.undoneValue(record.headers()) != null) {
                 log.warn(
@@ -84,11 +109,16 @@ final class SinkRejections {
 
     /** Forgets the records before these offsets, which have been written to a replacement of the target. */
     void onReplaced(Map<TopicPartition, Long> next) {
-        lettered.removeIf(place -> place.offset < next.getOrDefault(place.partition, 0L));
+        forget(place -> place.offset < next.getOrDefault(place.partition, 0L));
     }
 
     /** Forgets the records whose offsets are committed. */
     void onCommitted(SinkProgress progress) {
-        lettered.removeIf(place -> progress.isCommitted(place.partition, place.offset));
+        forget(place -> progress.isCommitted(place.partition, place.offset));
+    }
+
+    private void forget(Predicate<Place> isDone) {
+        lettered.removeIf(isDone);
+        pausedAt.keySet().removeIf(isDone);
     }
 }

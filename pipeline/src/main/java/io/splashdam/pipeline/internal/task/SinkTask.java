@@ -375,6 +375,7 @@ public final class SinkTask extends ConnectorTask {
         boolean isWritten = false;
         while (!isWritten) {
             try {
+                rejections.expectNoneSkipped(left);
                 rowOrder.onWritten(to, left, decoder.write(to, left, next), pending::allHeaders);
                 isWritten = true;
             } catch (RejectedRecords e) {
