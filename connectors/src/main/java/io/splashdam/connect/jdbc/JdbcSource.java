@@ -20,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Reads the new rows of a table as JSON objects, exactly once: {@code JdbcSource.of(database, "orders", "id")}. The key
  * of a record is the text of the incrementing column.
  *
- * <p>Rows must become visible in the order of this column. If transactions overlap, a row with a smaller value may be
- * committed after one with a larger value, and would be missed. For a table of PostgreSQL or MySQL whose inserts take their
- * values from a sequence or from {@code AUTO_INCREMENT}, the source waits for such transactions. Otherwise use a timestamp as well, with a delay that is
- * longer than any transaction.
+ * <p>If transactions overlap, a row with a smaller id or timestamp may be committed after one with a larger value. The source
+ * waits for such transactions in PostgreSQL, and for those with smaller ids in MySQL. SQLite has only one writer. In all other
+ * cases, the source requires {@link #withDelay}.
  *
  * @param table a name, or a query in parentheses with an alias
  * @param incrementing a column that identifies a row and whose values only grow; rows where it is NULL are not read
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *     new rows. Rows where it is NULL are not read
  * @param timeZone {@code db.timezone}: the time zone of a timestamp column that has none; null for the time zone of the
  *     connection
- * @param delay how long after its change a row is read; requires {@code timestamp}
+ * @param delay {@code timestamp.delay.ms}: see {@link #withDelay}; null if none is declared
  * @param maxRows the maximum number of rows per query
  */
 public record JdbcSource(
@@ -40,7 +39,7 @@ public record JdbcSource(
         String incrementing,
         @Nullable String timestamp,
         @Nullable ZoneId timeZone,
-        Duration delay,
+        @Nullable Duration delay,
         int maxRows)
         implements RereadableSourceConnector {
     /** Validates the settings. */
@@ -48,22 +47,35 @@ public record JdbcSource(
         if (maxRows < 1) {
             throw new IllegalArgumentException("batch.max.rows=" + maxRows + ": expected at least 1");
         }
-        if (delay.isNegative()) {
+        if (delay != null && delay.isNegative()) {
             throw new IllegalArgumentException("timestamp.delay.ms=" + delay.toMillis() + ": expected at least 0");
         }
     }
 
     /** Returns a source that reads new rows, but not changed ones. */
     public static JdbcSource of(Database database, String table, String incrementing) {
-        return new JdbcSource(database, table, incrementing, null, null, Duration.ZERO, 1000);
+        return new JdbcSource(database, table, incrementing, null, null, null, 1000);
     }
 
     /**
      * Returns a copy of this source that also reads changed rows. A row that changes several times between two queries
      * is read once.
      */
+    public JdbcSource withTimestamp(String column) {
+        return new JdbcSource(database, table, incrementing, column, timeZone, delay, maxRows);
+    }
+
+    /** Returns a copy of this source {@linkplain #withTimestamp(String) with a timestamp} and {@linkplain #withDelay a delay}. */
     public JdbcSource withTimestamp(String column, Duration wait) {
-        return new JdbcSource(database, table, incrementing, column, timeZone, wait, maxRows);
+        return withTimestamp(column).withDelay(wait);
+    }
+
+    /**
+     * Returns a copy of this source that reads each row only after a delay. It declares the longest time between taking an id or
+     * a timestamp and committing its row. Zero declares that transactions never overlap.
+     */
+    public JdbcSource withDelay(Duration wait) {
+        return new JdbcSource(database, table, incrementing, timestamp, timeZone, wait, maxRows);
     }
 
     /** Returns a copy of this source with another time zone for timestamp columns that have none. */

@@ -200,6 +200,11 @@ abstract class JdbcContract {
 
     // ---------------------------------------------------------------- source
 
+    /** Declares that transactions never overlap, which H2 cannot tell. */
+    private JdbcSource newRows(String table) {
+        return JdbcSource.of(database(), table, "id").withDelay(Duration.ZERO);
+    }
+
     private CollectingOutput readAll(JdbcSource source, CollectingOutput into) throws IOException {
         try (Polled open = TestSource.of(source).once().open(into)) {
             for (int i = 0; i < 100 && !open.isExhausted(); i++) {
@@ -218,7 +223,7 @@ abstract class JdbcContract {
         for (int i = 1; i <= 10; i++) {
             Tables.execute(connection, "INSERT INTO orders VALUES (" + i + ", 'w" + i + "', " + i + "5)");
         }
-        JdbcSource source = JdbcSource.of(database(), "orders", "id");
+        JdbcSource source = newRows("orders");
         CollectingOutput out = readAll(source, new CollectingOutput());
         assertThat(out.keys).containsExactly("1", "2", "3", "4", "5", "6", "7", "8", "9", "10");
         assertThat(out.values.get(0).toLowerCase(Locale.ROOT)).isEqualTo("{\"id\":1,\"who\":\"w1\",\"amount\":15}");
@@ -283,7 +288,7 @@ abstract class JdbcContract {
                 "CREATE TABLE orders (id INT, who VARCHAR(9))",
                 "INSERT INTO orders VALUES (1, 'a'), (2, 'b'), (3, NULL)");
         String query = "(SELECT id, id * 2 AS twice, who || '!' AS who FROM orders WHERE id > 1) q";
-        CollectingOutput read = readAll(JdbcSource.of(database(), query, "id"), new CollectingOutput());
+        CollectingOutput read = readAll(newRows(query), new CollectingOutput());
         assertThat(read.values)
                 .extracting(value -> value.toLowerCase(Locale.ROOT))
                 .containsExactly("{\"id\":2,\"twice\":4,\"who\":\"b!\"}", "{\"id\":3,\"twice\":6,\"who\":null}");
@@ -297,7 +302,7 @@ abstract class JdbcContract {
                 "CREATE TABLE orders (other INT, id INT, who VARCHAR(9))",
                 "INSERT INTO orders VALUES (100, 1, 'a')");
         CollectingOutput read = new CollectingOutput();
-        Polled source = TestSource.of(JdbcSource.of(database(), "orders", "id")).open(read);
+        Polled source = TestSource.of(newRows("orders")).open(read);
         for (String change :
                 List.of("SELECT 1", "ALTER TABLE orders ADD COLUMN age INT", "ALTER TABLE orders DROP COLUMN other")) {
             Tables.execute(connection, change, "INSERT INTO orders (id, who) SELECT MAX(id) + 1, 'b' FROM orders");
@@ -307,8 +312,7 @@ abstract class JdbcContract {
                 } catch (RetriableFailure e) {
                     assertThat(e).hasMessage("orders: the columns of the table have changed");
                     source.close();
-                    source = TestSource.of(JdbcSource.of(database(), "orders", "id"))
-                            .open(read);
+                    source = TestSource.of(newRows("orders")).open(read);
                 }
             }
         }
@@ -591,7 +595,8 @@ abstract class JdbcContract {
                         "CREATE TABLE \"" + created + "\" (" + columns + ")");
             }
             Tables.execute(connection, "INSERT INTO \"" + table + "\" VALUES (1, 2, 3, 4, 5, 6, 7)");
-            CollectingOutput read = readAll(JdbcSource.of(database(), table, "id"), new CollectingOutput());
+            CollectingOutput read =
+                    readAll(JdbcSource.of(database(), table, "id").withDelay(Duration.ZERO), new CollectingOutput());
             assertThat(read.values)
                     .containsExactly("{\"Id\":1,\"user\":2,\"order\":3,\"two words\":4,\"say \\\"x\\\"\":5,"
                             + "\"d.e\":6,\"ümlaut\":7}");

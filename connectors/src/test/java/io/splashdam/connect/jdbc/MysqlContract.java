@@ -348,6 +348,8 @@ abstract class MysqlContract {
         JdbcSource source = JdbcSource.of(database, "orders", "id");
         CollectingOutput read = new CollectingOutput();
 
+        assertThatThrownBy(() -> readToEnd(source.withTimestamp("changed"), read))
+                .hasMessageContaining("set timestamp.delay.ms");
         readToEnd(source.withTimestamp("changed", Duration.ofHours(1)), read);
         assertThat(read.keys).containsExactly("1");
         readToEnd(source.withTimestamp("changed", Duration.ZERO), read);

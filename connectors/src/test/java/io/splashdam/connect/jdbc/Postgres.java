@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -39,16 +40,29 @@ public final class Postgres implements AutoCloseable {
         if (bin == null) {
             return Programs.missing("PostgreSQL server in /usr/lib/postgresql or /usr/local/bin");
         }
-        Path directory = Files.createTempDirectory("splashdam-postgres");
-        if (isRoot()) {
-            run(List.of("chown", "postgres", directory.toString()));
-        }
-        int port = FreePorts.next();
-        Postgres postgres = new Postgres(bin, directory, port);
+        // A directory with links may lack some of the programs.
+        Postgres postgres = inNewDirectory(bin.resolve("initdb").toRealPath().getParent());
         run(postgres.asUser(
                 "initdb", "-D", postgres.data(), "-U", "splashdam", "-A", "trust", "--no-sync", "-E", "UTF8"));
         postgres.begin();
         return postgres;
+    }
+
+    /** Starts a standby of this server. */
+    Postgres startStandby() throws IOException, InterruptedException {
+        Postgres standby = inNewDirectory(bin);
+        String primary = "host=127.0.0.1 user=splashdam port=" + port;
+        run(asUser("pg_basebackup", "-D", standby.data(), "-d", primary, "-R", "--checkpoint=fast", "--no-sync"));
+        standby.begin();
+        return standby;
+    }
+
+    private static Postgres inNewDirectory(Path bin) throws IOException, InterruptedException {
+        Path directory = Files.createTempDirectory("splashdam-postgres");
+        if (isRoot()) {
+            run(List.of("chown", "postgres", directory.toString()));
+        }
+        return new Postgres(bin, directory, FreePorts.next());
     }
 
     /**
@@ -132,6 +146,7 @@ public final class Postgres implements AutoCloseable {
                         "-k",
                         directory.toString(),
                         "--wal_level=logical",
+                        "--max_prepared_transactions=2",
                         "-h",
                         "127.0.0.1"))
                 .directory(new File("/tmp"))
@@ -156,6 +171,15 @@ public final class Postgres implements AutoCloseable {
 
     public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
+    }
+
+    /** Creates an empty database, and returns its URL without a user. */
+    String newDatabase() throws SQLException {
+        String name = "d" + UUID.randomUUID().toString().replace("-", "");
+        try (Connection connection = connect()) {
+            Tables.execute(connection, "CREATE DATABASE " + name);
+        }
+        return "jdbc:postgresql://127.0.0.1:" + port + "/" + name;
     }
 
     public Database database() {

@@ -7,6 +7,7 @@ import io.splashdam.connect.TestSource;
 import io.splashdam.connect.TestSource.Polled;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TimeZone;
@@ -40,7 +41,8 @@ final class RoundTrip {
         try {
             TimeZone.setDefault(TimeZone.getTimeZone("America/New_York"));
             CollectingOutput read = new CollectingOutput();
-            try (Polled source = TestSource.of(JdbcSource.of(database, "types_in", "id"))
+            try (Polled source = TestSource.of(
+                            JdbcSource.of(database, "types_in", "id").withDelay(Duration.ZERO))
                     .once()
                     .open(read)) {
                 while (!source.isExhausted()) {

@@ -82,7 +82,7 @@ class RenamedConnectorIT {
                         .movingTo(temp.resolve("done"))
                         .as(new TextLines(false))
                         .withSettleMs(0);
-            case "jdbc" -> JdbcSource.of(DATABASE, "items", "n");
+            case "jdbc" -> JdbcSource.of(DATABASE, "items", "n").withDelay(Duration.ZERO);
             default -> new TopicSource(() -> Embedded.on(splashdam), "origin");
         };
         assertThat(copy("old", source, "in", 2)).isNull();

@@ -179,14 +179,14 @@ final class SourceTypes {
             throw new IllegalArgumentException(
                     "incrementing is missing; name a column with unique values, or remove timestamp to read the whole table");
         }
-        connectorProperties.warnUnless(timestamp != null, "timestamp.delay.ms", "timestamp");
+        int delayMs = connectorProperties.number("timestamp.delay.ms", Integer.MIN_VALUE);
         return new JdbcSource(
                 database(connectorProperties),
                 connectorProperties.required("table"),
                 incrementing,
                 timestamp,
                 timeZone(connectorProperties),
-                Duration.ofMillis(connectorProperties.number("timestamp.delay.ms", 0)),
+                delayMs == Integer.MIN_VALUE ? null : Duration.ofMillis(delayMs),
                 connectorProperties.number("batch.max.rows", 1000));
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.connect.internal.jdbc.sink;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.Dialect;
+import io.splashdam.connect.internal.jdbc.sql.PostgresTransactions;
 import io.splashdam.pipeline.connector.RejectedRecords;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector.ReplacingSink;
 import io.splashdam.pipeline.connector.RetriableFailure;
@@ -125,6 +126,10 @@ final class DirectReplacement implements ReplacingSink, RowSink {
                 session.execute("SET CONSTRAINTS ALL IMMEDIATE");
             }
             kept.removeOldRows();
+            if (table.found().dialect() == Dialect.POSTGRESQL) {
+                // This transaction ends only after the sources, which therefore must not wait for it.
+                PostgresTransactions.declareSettled(session.connection());
+            }
             ownership = checked;
         }
         return ownership;

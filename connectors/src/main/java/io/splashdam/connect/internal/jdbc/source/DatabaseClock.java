@@ -42,10 +42,24 @@ record DatabaseClock(
             if (zone == null && !column.hasTimeZone()) {
                 return text(localTime(statement).minus(ago));
             }
-            Instant now = instant(statement).minus(ago);
-            return column.hasTimeZone()
-                    ? text(LocalDateTime.ofInstant(now, ZoneOffset.UTC)) + "Z"
-                    : text(LocalDateTime.ofInstant(now, zone == null ? ZoneOffset.UTC : zone));
+            return text(instant(statement).minus(ago));
+        }
+    }
+
+    /** Converts an instant to the format of a column of PostgreSQL, and rounds it like {@link #now}. */
+    String inPostgres(Connection connection, Instant time) throws SQLException, IOException {
+        if (zone != null || column.hasTimeZone()) {
+            return text(time);
+        }
+        try (Statement statement = connection.createStatement()) {
+            return text(read(statement, "SELECT CAST(timestamptz '" + time + "' AS timestamp)", LocalDateTime.class));
+        }
+    }
+
+    /** Returns the database's current time. In PostgreSQL, this is the start of the present transaction. */
+    Instant instant(Connection connection) throws SQLException, IOException {
+        try (Statement statement = connection.createStatement()) {
+            return instant(statement);
         }
     }
 
@@ -76,6 +90,12 @@ record DatabaseClock(
             }
             return time;
         }
+    }
+
+    private String text(Instant time) {
+        return column.hasTimeZone()
+                ? text(LocalDateTime.ofInstant(time, ZoneOffset.UTC)) + "Z"
+                : text(LocalDateTime.ofInstant(time, zone == null ? ZoneOffset.UTC : zone));
     }
 
     private String text(LocalDateTime time) {

@@ -12,5 +12,5 @@ public record JdbcSourceOptions(
         String incrementing,
         @Nullable String timestamp,
         @Nullable ZoneId timeZone,
-        Duration delay,
+        @Nullable Duration delay,
         int maxRows) {}

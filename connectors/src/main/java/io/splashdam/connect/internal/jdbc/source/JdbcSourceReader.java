@@ -17,27 +17,25 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Queries the rows after the last position, in order. Owned by the thread of the connector's task. */
 public final class JdbcSourceReader implements Source {
     private static final Logger log = EscapingLogger.of(JdbcSourceReader.class);
-    private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,18}");
     private static final int MAX_COUNT_SECONDS = 10;
 
     private final JdbcSourceOptions source;
     private final Connection connection;
+    private final OrderedRows ordered;
     private final DatabaseTable databaseTable;
     private final SourceColumn id;
     private final @Nullable SourceColumn time;
     private final RowReader reader;
     private final WriterId writer;
-    private final @Nullable OpenInserts openInserts;
+    private final OpenInserts openInserts;
     private @Nullable JdbcPosition position;
 
     private JdbcSourceReader(
@@ -47,13 +45,12 @@ public final class JdbcSourceReader implements Source {
         this.connection = connection;
         this.position = position;
         this.writer = writer;
-        this.databaseTable = DatabaseTable.find(source.database(), connection, source.table());
-        this.id = new SourceColumn(databaseTable.column(source.incrementing()), databaseTable.dialect());
-        String timestamp = source.timestamp();
-        this.time =
-                timestamp == null ? null : new SourceColumn(databaseTable.column(timestamp), databaseTable.dialect());
+        this.ordered = OrderedRows.find(source, connection);
+        this.databaseTable = ordered.table();
+        this.id = ordered.id();
+        this.time = ordered.time();
         this.reader = new RowReader(databaseTable);
-        this.openInserts = timestamp == null ? OpenInserts.of(connection, databaseTable, id, source.maxRows()) : null;
+        this.openInserts = OpenInserts.of(source, connection, ordered);
         if (time != null && time.column().hasTimeZone() && databaseTable.dialect() == Dialect.MYSQL) {
             // The position is compared with the column in the time zone of the session.
             try (Statement statement = connection.createStatement()) {
@@ -109,11 +106,9 @@ public final class JdbcSourceReader implements Source {
     private long count(String condition, @Nullable String parameter) throws SQLException {
         String sql = "SELECT COUNT(*) FROM " + databaseTable.sql() + " WHERE " + condition;
         int halfOfTimeout = source.database().timeoutMs() / 2000;
-        try (PreparedStatement select = connection.prepareStatement(sql)) {
+        var query = new OrderedRows.Query(sql, parameter == null ? List.of() : List.of(parameter));
+        try (PreparedStatement select = ordered.prepare(connection, query, 1)) {
             select.setQueryTimeout(Math.max(1, Math.min(MAX_COUNT_SECONDS, halfOfTimeout)));
-            if (parameter != null) {
-                bindText(select, 1, parameter);
-            }
             try (ResultSet row = select.executeQuery()) {
                 row.next();
                 return row.getLong(1);
@@ -131,92 +126,23 @@ public final class JdbcSourceReader implements Source {
 
     @Override
     public boolean poll(SourceOutput output, long maxBytes) throws IOException {
-        String sql = sql();
-        boolean isFull;
         try {
-            String limit = openInserts == null
-                    ? null
-                    : openInserts.completeUpTo(connection, position == null ? null : position.incrementing());
-            reader.begin(connection);
-            try (PreparedStatement select = connection.prepareStatement(sql)) {
-                select.setMaxRows(source.maxRows());
-                bind(select, limit);
-                try (ResultSet rows = select.executeQuery()) {
-                    isFull = read(rows, writer.marking(output), maxBytes);
-                }
-            }
+            String limit = openInserts.completeUpTo(connection, position);
+            boolean isFull = limit != null && readUpTo(limit, writer.marking(output), maxBytes);
             // Ends the transaction, so that the next query sees new rows.
             connection.commit();
+            return isFull || openInserts.withholdsFirstRows();
         } catch (SQLException e) {
-            throw SqlFailure.of(source.database(), sql, e);
+            throw SqlFailure.of(source.database(), reader.select(), e);
         }
-        return isFull || (openInserts != null && openInserts.withholdsFirstRows());
     }
 
-    private String sql() {
-        String idName = id.column().quoted();
-        StringBuilder sql = new StringBuilder(reader.select() + " WHERE " + idName + " IS NOT NULL");
-        SourceColumn timestamp = time;
-        if (timestamp == null) {
-            sql.append(openInserts == null ? "" : " AND " + idName + " <= ?");
-            sql.append(position == null ? "" : " AND " + idName + " > ?");
-            return sql.append(" ORDER BY ").append(idName).toString();
-        }
-        String timeName = timestamp.column().quoted();
-        sql.append(" AND ").append(timeName).append(" < ?");
-        if (position != null) {
-            sql.append(" AND (" + timeName + " > ? OR " + timeName + " = ? AND " + idName + " > ?)");
-        }
-        return sql.append(" ORDER BY ")
-                .append(timeName)
-                .append(", ")
-                .append(idName)
-                .toString();
-    }
-
-    private void bind(PreparedStatement select, @Nullable String limit) throws SQLException, IOException {
-        int index = 1;
-        if (openInserts != null) {
-            bindText(select, index++, limit);
-        }
-        SourceColumn timestamp = time;
-        if (timestamp != null) {
-            bindText(select, index++, clock(timestamp).now(connection, source.delay()));
-        }
-        JdbcPosition from = position;
-        if (from == null) {
-            return;
-        }
-        if (timestamp != null && from.timestamp() != null) {
-            String text = from.timestamp();
-            // Only SQLite, whose times are texts, has such values. Other databases might convert the time.
-            if (text.endsWith("Z") && !timestamp.column().hasTimeZone() && databaseTable.dialect() != Dialect.SQLITE) {
-                throw new IOException("the source offset '" + from + "' has a time zone, but the column "
-                        + timestamp.column().name()
-                        + " has none; choose a new connector name to read the table from its beginning,"
-                        + " which can repeat records");
-            }
-            bindText(select, index++, text);
-            bindText(select, index++, text);
-        }
-        bindText(select, index, from.incrementing());
-    }
-
-    /** Binds a value in the database's own text format, which the database converts to the type of the column. */
-    private void bindText(PreparedStatement select, int index, @Nullable String text) throws SQLException {
-        if (text == null) {
-            select.setNull(index, Types.NULL);
-        } else if (databaseTable.dialect() == Dialect.POSTGRESQL) {
-            select.setObject(index, text, Types.OTHER);
-        } else if (WHOLE_NUMBER.matcher(text).matches()) {
-            select.setLong(index, Long.parseLong(text));
-        } else {
-            // MySQL does not read the Z of a time in UTC.
-            select.setString(
-                    index,
-                    databaseTable.dialect() == Dialect.MYSQL
-                            ? text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,6})Z$", "")
-                            : text);
+    private boolean readUpTo(String limit, SourceOutput output, long maxBytes) throws SQLException, IOException {
+        reader.begin(connection);
+        OrderedRows.Query page = ordered.between(reader.select(), position, limit);
+        try (PreparedStatement select = ordered.prepare(connection, page, source.maxRows());
+                ResultSet rows = select.executeQuery()) {
+            return read(rows, output, maxBytes);
         }
     }
 

@@ -6,6 +6,7 @@ import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.Dialect;
+import io.splashdam.connect.internal.jdbc.sql.PostgresTransactions;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
 import io.splashdam.connect.internal.table.TableComparison;
 import io.splashdam.connect.internal.table.WriterId;
@@ -146,6 +147,7 @@ public final class JdbcTableReader implements Source {
         if (isPostgres) {
             // Without a time zone, rows and keys would change with that of the machine.
             select.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SET LOCAL TIME ZONE 'UTC'");
+            PostgresTransactions.declareSettled(connection);
         }
         reader.begin(connection);
     }

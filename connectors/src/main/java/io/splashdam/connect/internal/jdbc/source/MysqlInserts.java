@@ -59,8 +59,8 @@ final class MysqlInserts implements OpenInserts {
     }
 
     @Override
-    public @Nullable String completeUpTo(Connection connection, @Nullable String position) throws SQLException {
-        BigDecimal last = position == null ? null : new BigDecimal(position);
+    public @Nullable String completeUpTo(Connection connection, @Nullable JdbcPosition position) throws SQLException {
+        BigDecimal last = position == null ? null : new BigDecimal(position.incrementing());
         if (complete != null) {
             last = last == null ? complete : complete.max(last);
         }

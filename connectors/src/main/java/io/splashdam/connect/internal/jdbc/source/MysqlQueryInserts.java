@@ -40,7 +40,7 @@ record MysqlQueryInserts(MysqlInserts query, MysqlInserts table) implements Open
             }
             log.warn(
                     "{}: {} is not a column of one table, so a row is missed if it meets the query only seconds after its insert;"
-                            + " select the column of the table as it is, or use a timestamp column and timestamp.delay.ms",
+                            + " select the column of the table as it is, or set timestamp.delay.ms",
                     query.name(),
                     id.name());
             return ofQuery;
@@ -53,7 +53,7 @@ record MysqlQueryInserts(MysqlInserts query, MysqlInserts table) implements Open
 
     /** The table is examined last, so it has all ids that the query has shown. */
     @Override
-    public @Nullable String completeUpTo(Connection connection, @Nullable String position) throws SQLException {
+    public @Nullable String completeUpTo(Connection connection, @Nullable JdbcPosition position) throws SQLException {
         String ofQuery = query.completeUpTo(connection, position);
         String ofTable = table.completeUpTo(connection, position);
         if (ofQuery == null || !table.hasMore()) {

@@ -1,13 +1,12 @@
 package io.splashdam.connect.internal.jdbc.source;
 
 import io.splashdam.broker.failure.EscapingLogger;
-import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
+import io.splashdam.connect.internal.jdbc.sql.PostgresTransactions;
+import io.splashdam.connect.internal.jdbc.sql.PostgresTransactions.Open;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -21,37 +20,30 @@ import org.slf4j.Logger;
 final class PostgresInserts implements OpenInserts {
     private static final Logger log = EscapingLogger.of(PostgresInserts.class);
 
-    private static final String WRITERS =
-            "SELECT virtualtransaction || ' of process ' || COALESCE(pid, 0) FROM pg_locks"
-                    + " WHERE relation IN (SELECT CAST(? AS regclass) UNION SELECT inhrelid FROM pg_inherits WHERE inhparent = CAST(? AS regclass))"
-                    + " AND database = (SELECT oid FROM pg_database WHERE datname = current_database()) AND mode = 'RowExclusiveLock'";
-
-    private final DatabaseTable table;
-    private final SourceColumn id;
+    private final OrderedRows rows;
 
     /** The transactions that must end before the candidate is complete. */
-    private final Set<String> awaited = new HashSet<>();
+    private final Set<Open> awaited = new HashSet<>();
 
     private @Nullable String candidate;
     private @Nullable String complete;
     private long polls;
     private boolean hasPassedFirstRows;
 
-    PostgresInserts(DatabaseTable table, SourceColumn id) {
-        this.table = table;
-        this.id = id;
+    PostgresInserts(OrderedRows rows) {
+        this.rows = rows;
     }
 
     @Override
-    public @Nullable String completeUpTo(Connection connection, @Nullable String position) throws SQLException {
-        if (complete == null) {
-            complete = position;
+    public @Nullable String completeUpTo(Connection connection, @Nullable JdbcPosition position) throws SQLException {
+        if (complete == null && position != null) {
+            complete = position.incrementing();
         }
         if (isWaiting()) {
-            awaited.retainAll(writers(connection));
+            forgetEnded(writers(connection));
         } else {
-            candidate = highest(connection);
-            awaited.addAll(Objects.equals(candidate, complete) ? Set.of() : writers(connection));
+            candidate = rows.highestId(connection);
+            awaited.addAll(Objects.equals(candidate, complete) ? List.of() : writers(connection));
             polls = 0;
         }
         if (!isWaiting()) {
@@ -60,8 +52,8 @@ final class PostgresInserts implements OpenInserts {
         } else if (++polls == pollsBeforeWarning()) {
             log.warn(
                     "{}: new rows wait for the end of the transactions {}, which may have earlier rows",
-                    table.name(),
-                    awaited);
+                    rows.table().name(),
+                    awaited.stream().map(Open::name).toList());
         }
         connection.commit();
         return complete;
@@ -76,26 +68,24 @@ final class PostgresInserts implements OpenInserts {
         return !awaited.isEmpty();
     }
 
-    private @Nullable String highest(Connection connection) throws SQLException {
-        String name = id.column().quoted();
-        try (Statement select = connection.createStatement();
-                ResultSet row = select.executeQuery("SELECT " + name + " FROM " + table.sql() + " WHERE " + name
-                        + " IS NOT NULL ORDER BY 1 DESC LIMIT 1")) {
-            return row.next() ? row.getString(1) : null;
+    private void forgetEnded(List<Open> open) {
+        boolean hasEnded = false;
+        for (Open each : List.copyOf(awaited)) {
+            if (open.stream().noneMatch(other -> other.name().equals(each.name()))) {
+                awaited.remove(each);
+                hasEnded |= !each.isPrepared();
+            }
+        }
+        if (hasEnded) {
+            // The transaction may only have been prepared, which changes its name.
+            open.stream().filter(Open::isPrepared).forEach(awaited::add);
         }
     }
 
-    private Set<String> writers(Connection connection) throws SQLException {
-        Set<String> writers = new HashSet<>();
-        try (PreparedStatement select = connection.prepareStatement(WRITERS)) {
-            select.setString(1, table.sql());
-            select.setString(2, table.sql());
-            try (ResultSet rows = select.executeQuery()) {
-                while (rows.next()) {
-                    writers.add(rows.getString(1));
-                }
-            }
-        }
-        return writers;
+    /** A transaction takes its time when it begins, and thus before it locks a table. */
+    private List<Open> writers(Connection connection) throws SQLException {
+        return PostgresTransactions.open(connection, rows.table()).stream()
+                .filter(each -> each.isWriter() || rows.id().column().isTemporal())
+                .toList();
     }
 }
