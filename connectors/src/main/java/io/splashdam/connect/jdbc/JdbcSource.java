@@ -3,6 +3,7 @@ package io.splashdam.connect.jdbc;
 import io.splashdam.connect.internal.jdbc.source.JdbcPosition;
 import io.splashdam.connect.internal.jdbc.source.JdbcSourceOptions;
 import io.splashdam.connect.internal.jdbc.source.JdbcSourceReader;
+import io.splashdam.connect.internal.jdbc.source.PositionCheck;
 import io.splashdam.connect.internal.table.TableComparison;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
@@ -25,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * cases, the source requires {@link #withDelay}.
  *
  * @param table a name, or a query in parentheses with an alias
- * @param incrementing a column that identifies a row and whose values only grow; rows where it is NULL are not read
+ * @param incrementing a column that identifies a row and whose values only grow; a NULL stops the source
  * @param timestamp the column with the time of the last change, so that changed rows are read again; null reads only
- *     new rows. Rows where it is NULL are not read
+ *     new rows. A NULL stops the source
  * @param timeZone {@code db.timezone}: the time zone of a timestamp column that has none; null for the time zone of the
  *     connection
  * @param delay {@code timestamp.delay.ms}: see {@link #withDelay}; null if none is declared
@@ -91,22 +92,36 @@ public record JdbcSource(
                 throw JdbcPosition.ofAnotherMode(partition);
             }
         }
-        JdbcPosition position = JdbcPosition.parse(committed.get(table), timestamp != null);
-        return JdbcSourceReader.open(options(), position, new WriterId(committed));
+        return JdbcSourceReader.open(options(), context);
     }
 
-    /** Returns no findings. Does not connect to the database. */
+    /** Reports an edit if rows could be missed at the position. Reports nothing if the database is not available. */
     @Override
     public InputReview review(Context context) {
         WriterId writer = new WriterId(context.offsets());
         return new InputReview(
                 InputReview.Kind.KEYED_FEED,
-                List.of(),
+                objections(context),
                 List.of(),
                 List.of(),
                 "all rows of table " + table,
                 writer::hasWritten,
                 writer.offsets());
+    }
+
+    private List<String> objections(Context context) {
+        try {
+            return PositionCheck.of(options(), context.offsets()).objections();
+        } catch (IOException e) {
+            // The source repeats the check when it is opened.
+            return List.of();
+        }
+    }
+
+    /** Keeps the position, or moves it back to the highest id of the table. */
+    @Override
+    public Map<String, String> accept(Context context) throws IOException {
+        return PositionCheck.of(options(), context.offsets()).accepted();
     }
 
     @Override

@@ -271,13 +271,24 @@ abstract class JdbcContract {
         for (int id : List.of(7, 3, 1, 9, 2)) {
             Tables.execute(connection, "INSERT INTO orders VALUES (" + id + ", '2026-01-01 00:00:00')");
         }
-        Tables.execute(connection, "INSERT INTO orders VALUES (NULL, '2026-01-01 00:00:00'), (8, NULL)");
+        Tables.execute(connection, "INSERT INTO orders VALUES (8, '2026-01-01 00:00:00')");
         JdbcSource two =
                 // Reads two rows per query.
                 new JdbcSource(database(), "orders", "id", "changed", null, Duration.ZERO, 2);
-        assertThat(readAll(two, new CollectingOutput()).keys).containsExactly("1", "2", "3", "7", "9");
+        assertThat(readAll(two, new CollectingOutput()).keys).containsExactly("1", "2", "3", "7", "8", "9");
         JdbcSource newRows = new JdbcSource(database(), "orders", "id", null, null, Duration.ZERO, 2);
         assertThat(readAll(newRows, new CollectingOutput()).keys).containsExactly("1", "2", "3", "7", "8", "9");
+    }
+
+    @Test
+    void aNullInAnOrderingColumnStopsTheSource() throws Exception {
+        Tables.execute(connection, "INSERT INTO prices (item) VALUES ('a')");
+        JdbcSource byAmount = JdbcSource.of(database(), "prices", "amount").withDelay(Duration.ZERO);
+        JdbcSource byTime = JdbcSource.of(database(), "prices", "item").withTimestamp("changed", Duration.ZERO);
+        for (JdbcSource source : List.of(byAmount, byTime)) {
+            assertThatThrownBy(() -> readAll(source, new CollectingOutput()))
+                    .hasMessageContaining("is NULL, so it would never be read");
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector.Context;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
@@ -28,6 +29,7 @@ public final class JdbcSourceReader implements Source {
     private static final int MAX_COUNT_SECONDS = 10;
 
     private final JdbcSourceOptions source;
+    private final String name;
     private final Connection connection;
     private final OrderedRows ordered;
     private final DatabaseTable databaseTable;
@@ -37,14 +39,16 @@ public final class JdbcSourceReader implements Source {
     private final WriterId writer;
     private final OpenInserts openInserts;
     private @Nullable JdbcPosition position;
+    private boolean wasFull;
 
     private JdbcSourceReader(
-            JdbcSourceOptions source, Connection connection, @Nullable JdbcPosition position, WriterId writer)
+            JdbcSourceOptions source, Context context, Connection connection, @Nullable JdbcPosition position)
             throws IOException, SQLException {
         this.source = source;
+        this.name = context.name();
         this.connection = connection;
         this.position = position;
-        this.writer = writer;
+        this.writer = new WriterId(context.offsets());
         this.ordered = OrderedRows.find(source, connection);
         this.databaseTable = ordered.table();
         this.id = ordered.id();
@@ -59,33 +63,21 @@ public final class JdbcSourceReader implements Source {
         }
     }
 
-    public static JdbcSourceReader open(JdbcSourceOptions source, @Nullable JdbcPosition position, WriterId writer)
-            throws IOException {
+    public static JdbcSourceReader open(JdbcSourceOptions source, Context context) throws IOException {
+        JdbcPosition position = JdbcPosition.parse(context.offsets().get(source.table()), source.timestamp() != null);
         Connection connection = source.database().connectForText();
         return source.database().openTable(connection, source.table(), () -> {
-            JdbcSourceReader reader = new JdbcSourceReader(source, connection, position, writer);
-            reader.warnOfRowsThatAreNotRead();
+            JdbcSourceReader reader = new JdbcSourceReader(source, context, connection, position);
+            PositionCheck.of(source, connection, reader.ordered, context.offsets())
+                    .expectNoObjection(context.name());
+            reader.warnOfRowsInTheFuture();
             return reader;
         });
     }
 
-    /**
-     * Logs a warning if rows have NULL in the columns that define the order, or timestamps in the future, which are the
-     * result of a wrong time zone.
-     */
-    private void warnOfRowsThatAreNotRead() throws SQLException, IOException {
+    /** Such timestamps are usually the result of a wrong time zone. */
+    private void warnOfRowsInTheFuture() throws SQLException, IOException {
         SourceColumn timestamp = time;
-        for (SourceColumn column : timestamp == null ? List.of(id) : List.of(id, timestamp)) {
-            String name = column.column().quoted();
-            long count = column.column().isNullable() ? count(name + " IS NULL", null) : 0;
-            if (count > 0) {
-                log.warn(
-                        "{}: {} rows are not read, because their {} is NULL",
-                        source.table(),
-                        count,
-                        column.column().name());
-            }
-        }
         if (timestamp != null) {
             String soon = clock(timestamp).now(connection, Duration.ofMinutes(-1));
             long count = count(timestamp.column().quoted() + " > ?", soon);
@@ -103,10 +95,10 @@ public final class JdbcSourceReader implements Source {
     }
 
     /** Counts rows. Returns 0 if the query takes too long, as in a large table without an index on the column. */
-    private long count(String condition, @Nullable String parameter) throws SQLException {
+    private long count(String condition, String parameter) throws SQLException {
         String sql = "SELECT COUNT(*) FROM " + databaseTable.sql() + " WHERE " + condition;
         int halfOfTimeout = source.database().timeoutMs() / 2000;
-        var query = new OrderedRows.Query(sql, parameter == null ? List.of() : List.of(parameter));
+        var query = new OrderedRows.Query(sql, List.of(parameter));
         try (PreparedStatement select = ordered.prepare(connection, query, 1)) {
             select.setQueryTimeout(Math.max(1, Math.min(MAX_COUNT_SECONDS, halfOfTimeout)));
             try (ResultSet row = select.executeQuery()) {
@@ -127,11 +119,18 @@ public final class JdbcSourceReader implements Source {
     @Override
     public boolean poll(SourceOutput output, long maxBytes) throws IOException {
         try {
+            if (!wasFull) {
+                ordered.expectNoNull(connection);
+                if (position != null) {
+                    PositionCheck.expectNotBehind(name, connection, ordered, position);
+                }
+                connection.commit();
+            }
             String limit = openInserts.completeUpTo(connection, position);
-            boolean isFull = limit != null && readUpTo(limit, writer.marking(output), maxBytes);
+            wasFull = limit != null && readUpTo(limit, writer.marking(output), maxBytes);
             // Ends the transaction, so that the next query sees new rows.
             connection.commit();
-            return isFull || openInserts.withholdsFirstRows();
+            return wasFull || openInserts.withholdsFirstRows();
         } catch (SQLException e) {
             throw SqlFailure.of(source.database(), reader.select(), e);
         }

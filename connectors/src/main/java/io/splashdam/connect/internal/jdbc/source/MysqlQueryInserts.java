@@ -6,10 +6,7 @@ import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
 import java.math.BigDecimal;
 import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -24,16 +21,10 @@ record MysqlQueryInserts(MysqlInserts query, MysqlInserts table) implements Open
     static OpenInserts of(Connection connection, DatabaseTable query, DatabaseColumn id, int maxRows)
             throws SQLException {
         var ofQuery = new MysqlInserts(query.name(), query.sql(), id.quoted(), maxRows);
-        // The server names the table of a column only if the query has no alias.
-        String withoutAlias = query.sql().substring(0, query.sql().lastIndexOf(')') + 1);
-        int index = query.columns().indexOf(id) + 1;
-        try (Statement select = connection.createStatement();
-                ResultSet none = select.executeQuery(withoutAlias + " LIMIT 0")) {
-            ResultSetMetaData origin = none.getMetaData();
-            String table = quoted(origin.getCatalogName(index)) + "." + quoted(origin.getTableName(index));
-            String column = quoted(origin.getColumnName(index));
-            select.execute("SELECT " + column + " FROM " + table + " WHERE 1 = 0");
-            return new MysqlQueryInserts(ofQuery, new MysqlInserts(query.name(), table, column, maxRows));
+        try {
+            IdColumn origin = IdColumn.find(connection, query, id);
+            return new MysqlQueryInserts(
+                    ofQuery, new MysqlInserts(query.name(), origin.tableSql(), origin.columnSql(), maxRows));
         } catch (SQLException e) {
             if (SqlFailure.isRetriable(e)) {
                 throw e;
@@ -45,10 +36,6 @@ record MysqlQueryInserts(MysqlInserts query, MysqlInserts table) implements Open
                     id.name());
             return ofQuery;
         }
-    }
-
-    private static String quoted(@Nullable String name) {
-        return DatabaseColumn.quoted(name == null ? "" : name, "`");
     }
 
     /** The table is examined last, so it has all ids that the query has shown. */

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.jdbc.source;
 
+import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
 import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import java.io.IOException;
@@ -77,6 +78,28 @@ record OrderedRows(
     boolean hasRowBetween(Connection connection, @Nullable JdbcPosition from, String limit)
             throws SQLException, IOException {
         return hasRow(connection, between("SELECT 1 FROM " + table.sql(), from, limit));
+    }
+
+    /** Returns true if a column of a table has this value or a higher one. Both are given as SQL. */
+    boolean reaches(Connection connection, String from, String column, String value) throws SQLException {
+        String sql = "SELECT 1 FROM " + from + " WHERE " + column + " >= ? ORDER BY " + column;
+        return hasRow(connection, new Query(sql, List.of(value)));
+    }
+
+    /** Throws if a row has no position, so that it would never be read. */
+    void expectNoNull(Connection connection) throws SQLException, IOException {
+        for (SourceColumn each : time == null ? List.of(id) : List.of(id, time)) {
+            DatabaseColumn column = each.column();
+            // The driver of PostgreSQL ignores outer joins when it describes the columns of a query.
+            boolean isNullable = column.isNullable() || table.sql().startsWith("(");
+            String sql = "SELECT 1 FROM " + table.sql() + " WHERE " + column.quoted() + " IS NULL ORDER BY "
+                    + column.quoted();
+            if (isNullable && hasRow(connection, new Query(sql, List.of()))) {
+                throw new IOException(table.name() + " has a row whose " + column.name()
+                        + " is NULL, so it would never be read; give such rows a new value, or read a query"
+                        + " that replaces NULL with COALESCE or leaves these rows out");
+            }
+        }
     }
 
     private boolean hasRow(Connection connection, Query query) throws SQLException {
