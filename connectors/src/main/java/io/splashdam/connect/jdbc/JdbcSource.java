@@ -118,7 +118,7 @@ public record JdbcSource(
         }
     }
 
-    /** Keeps the position, or moves it back to the highest id of the table. */
+    /** Records the present database. Keeps the position, or moves it back to the highest id of the table. */
     @Override
     public Map<String, String> accept(Context context) throws IOException {
         return PositionCheck.of(options(), context.offsets()).accepted();
@@ -126,7 +126,7 @@ public record JdbcSource(
 
     @Override
     public String position(String sourcePartition, String offset) {
-        return sourcePartition.equals(WriterId.KEY) ? "" : sourcePartition + ": " + offset;
+        return sourcePartition.equals(table) ? table + ": " + offset : "";
     }
 
     @Override

@@ -20,6 +20,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -40,6 +42,9 @@ public final class JdbcSourceReader implements Source {
     private final OpenInserts openInserts;
     private @Nullable JdbcPosition position;
     private boolean wasFull;
+
+    /** The offset that names the database, until it has been passed to the output. */
+    private @Nullable String unrecordedDatabase;
 
     private JdbcSourceReader(
             JdbcSourceOptions source, Context context, Connection connection, @Nullable JdbcPosition position)
@@ -68,11 +73,17 @@ public final class JdbcSourceReader implements Source {
         Connection connection = source.database().connectForText();
         return source.database().openTable(connection, source.table(), () -> {
             JdbcSourceReader reader = new JdbcSourceReader(source, context, connection, position);
-            PositionCheck.of(source, connection, reader.ordered, context.offsets())
-                    .expectNoObjection(context.name());
+            reader.checkPosition(context.offsets());
             reader.warnOfRowsInTheFuture();
             return reader;
         });
+    }
+
+    private void checkPosition(Map<String, String> offsets) throws IOException, SQLException {
+        PositionCheck check = PositionCheck.of(source, connection, ordered, offsets);
+        check.expectNoObjection(name);
+        String database = check.accepted().get(DatabaseIdentity.KEY);
+        unrecordedDatabase = Objects.equals(database, offsets.get(DatabaseIdentity.KEY)) ? null : database;
     }
 
     /** Such timestamps are usually the result of a wrong time zone. */
@@ -128,6 +139,10 @@ public final class JdbcSourceReader implements Source {
             }
             String limit = openInserts.completeUpTo(connection, position);
             wasFull = limit != null && readUpTo(limit, writer.marking(output), maxBytes);
+            if (position != null && unrecordedDatabase != null) {
+                output.setOffset(DatabaseIdentity.KEY, unrecordedDatabase);
+                unrecordedDatabase = null;
+            }
             // Ends the transaction, so that the next query sees new rows.
             connection.commit();
             return wasFull || openInserts.withholdsFirstRows();

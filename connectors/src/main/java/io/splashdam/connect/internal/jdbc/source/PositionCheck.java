@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Says whether a source can continue at its position without missing rows.
  *
  * @param objections why it cannot, each without a final period
- * @param accepted the offsets with which there is no objection
+ * @param accepted the offsets with which there is no objection. They name the present database
  */
 public record PositionCheck(List<String> objections, Map<String, String> accepted) {
     /** Connects to the database, unless the source has no position. */
@@ -40,6 +40,13 @@ public record PositionCheck(List<String> objections, Map<String, String> accepte
         List<String> objections = new ArrayList<>();
         Map<String, String> accepted = new HashMap<>(offsets);
         JdbcPosition position = JdbcPosition.parse(offsets.get(source.table()), rows.time() != null);
+        DatabaseIdentity identity = DatabaseIdentity.of(source.database(), connection, rows.table());
+        String recorded = offsets.getOrDefault(DatabaseIdentity.KEY, "");
+        accepted.put(DatabaseIdentity.KEY, identity.after(recorded));
+        if (position != null && !identity.matches(recorded)) {
+            objections.add(source.database() + " leads to another database than the one in which the source has read "
+                    + source.table() + " up to " + position + " (accept this only if it has the same rows)");
+        }
         String highest = position == null ? null : highestIdBelow(connection, rows, position);
         if (position != null && highest != null) {
             objections.add(describe(rows, position, highest));
