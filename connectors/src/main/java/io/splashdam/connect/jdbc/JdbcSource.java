@@ -1,16 +1,20 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.connect.internal.jdbc.source.ComparedRows;
 import io.splashdam.connect.internal.jdbc.source.JdbcPosition;
 import io.splashdam.connect.internal.jdbc.source.JdbcSourceOptions;
 import io.splashdam.connect.internal.jdbc.source.JdbcSourceReader;
+import io.splashdam.connect.internal.jdbc.source.JdbcTableOptions;
 import io.splashdam.connect.internal.jdbc.source.PositionCheck;
 import io.splashdam.connect.internal.table.TableComparison;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * waits for such transactions in PostgreSQL, and for those with smaller ids in MySQL. SQLite has only one writer. In all other
  * cases, the source requires {@link #withDelay}.
  *
+ * <p>If the pipeline reads the topic only as a table, the source compares all rows like {@link JdbcTableSource}, so that changes
+ * and deletions arrive too. {@link #onlyNewRows} turns this off.
+ *
  * @param table a name, or a query in parentheses with an alias
  * @param incrementing a column that identifies a row and whose values only grow; a NULL stops the source
  * @param timestamp the column with the time of the last change, so that changed rows are read again; null reads only
@@ -33,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *     connection
  * @param delay {@code timestamp.delay.ms}: see {@link #withDelay}; null if none is declared
  * @param maxRows the maximum number of rows per query
+ * @param readsOnlyNewRows {@code only.new.rows}: see {@link #onlyNewRows}
  */
 public record JdbcSource(
         Database database,
@@ -41,7 +49,8 @@ public record JdbcSource(
         @Nullable String timestamp,
         @Nullable ZoneId timeZone,
         @Nullable Duration delay,
-        int maxRows)
+        int maxRows,
+        boolean readsOnlyNewRows)
         implements RereadableSourceConnector {
     /** Validates the settings. */
     public JdbcSource {
@@ -53,7 +62,19 @@ public record JdbcSource(
         }
     }
 
-    /** Returns a source that reads new rows, but not changed ones. */
+    /** Creates a source without the declaration {@link #onlyNewRows}. */
+    public JdbcSource(
+            Database database,
+            String table,
+            String incrementing,
+            @Nullable String timestamp,
+            @Nullable ZoneId timeZone,
+            @Nullable Duration delay,
+            int maxRows) {
+        this(database, table, incrementing, timestamp, timeZone, delay, maxRows, false);
+    }
+
+    /** Returns a source that reads new rows in the order of a column. */
     public static JdbcSource of(Database database, String table, String incrementing) {
         return new JdbcSource(database, table, incrementing, null, null, null, 1000);
     }
@@ -63,7 +84,7 @@ public record JdbcSource(
      * is read once.
      */
     public JdbcSource withTimestamp(String column) {
-        return new JdbcSource(database, table, incrementing, column, timeZone, delay, maxRows);
+        return new JdbcSource(database, table, incrementing, column, timeZone, delay, maxRows, readsOnlyNewRows);
     }
 
     /** Returns a copy of this source {@linkplain #withTimestamp(String) with a timestamp} and {@linkplain #withDelay a delay}. */
@@ -76,17 +97,32 @@ public record JdbcSource(
      * a timestamp and committing its row. Zero declares that transactions never overlap.
      */
     public JdbcSource withDelay(Duration wait) {
-        return new JdbcSource(database, table, incrementing, timestamp, timeZone, wait, maxRows);
+        return new JdbcSource(database, table, incrementing, timestamp, timeZone, wait, maxRows, readsOnlyNewRows);
     }
 
     /** Returns a copy of this source with another time zone for timestamp columns that have none. */
     public JdbcSource inTimeZone(ZoneId zone) {
-        return new JdbcSource(database, table, incrementing, timestamp, zone, delay, maxRows);
+        return new JdbcSource(database, table, incrementing, timestamp, zone, delay, maxRows, readsOnlyNewRows);
+    }
+
+    /**
+     * Returns a copy of this source that reads only the rows after its position, even if its topic is read as a table. This
+     * declares that rows are never deleted, and never change without a new timestamp.
+     */
+    public JdbcSource onlyNewRows() {
+        return new JdbcSource(database, table, incrementing, timestamp, timeZone, delay, maxRows, true);
     }
 
     @Override
     public Source open(Context context) throws IOException {
         Map<String, String> committed = context.offsets();
+        if (compares(context)) {
+            return ComparedRows.open(comparison(), context);
+        }
+        // The source then repeats its rows, which only a table tolerates.
+        if (context.isTable() && committed.containsKey(ComparedRows.KEY)) {
+            return ComparedRows.end(options(), context);
+        }
         for (String partition : committed.keySet()) {
             if (TableComparison.isOwn(partition)) {
                 throw JdbcPosition.ofAnotherMode(partition);
@@ -95,18 +131,23 @@ public record JdbcSource(
         return JdbcSourceReader.open(options(), context);
     }
 
+    /** A comparison continues when the topic gets another reader, because its table still needs the deletions. */
+    private boolean compares(Context context) {
+        return !readsOnlyNewRows && (context.isTable() || context.offsets().containsKey(ComparedRows.KEY));
+    }
+
     /** Reports an edit if rows could be missed at the position. Reports nothing if the database is not available. */
     @Override
     public InputReview review(Context context) {
         WriterId writer = new WriterId(context.offsets());
         return new InputReview(
                 InputReview.Kind.KEYED_FEED,
-                objections(context),
+                compares(context) ? List.of() : objections(context),
                 List.of(),
                 List.of(),
                 "all rows of table " + table,
                 writer::hasWritten,
-                writer.offsets());
+                compares(context) ? ComparedRows.forRereading(table, context.offsets()) : writer.offsets());
     }
 
     private List<String> objections(Context context) {
@@ -121,7 +162,9 @@ public record JdbcSource(
     /** Records the present database. Keeps the position, or moves it back to the highest id of the table. */
     @Override
     public Map<String, String> accept(Context context) throws IOException {
-        return PositionCheck.of(options(), context.offsets()).accepted();
+        return compares(context)
+                ? context.offsets()
+                : PositionCheck.of(options(), context.offsets()).accepted();
     }
 
     @Override
@@ -144,6 +187,20 @@ public record JdbcSource(
     @Override
     public String system() {
         return "table " + table;
+    }
+
+    private JdbcTableOptions comparison() {
+        String remedy = "to read it as a table, use Debezium, or declare with only.new.rows=true"
+                + PipelineRemedies.inJava("JdbcSource.onlyNewRows")
+                + " that rows are never deleted, and never change without a new timestamp";
+        return new JdbcTableOptions(
+                database.client(),
+                table,
+                List.of(incrementing),
+                Duration.ofMillis(JdbcTableSource.REFRESH_MS),
+                JdbcTableSource.MAX_ROWS,
+                remedy,
+                InstantSource.system());
     }
 
     private JdbcSourceOptions options() {

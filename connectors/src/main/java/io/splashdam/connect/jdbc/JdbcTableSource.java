@@ -1,5 +1,6 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.connect.internal.jdbc.source.ComparedRows;
 import io.splashdam.connect.internal.jdbc.source.JdbcPosition;
 import io.splashdam.connect.internal.jdbc.source.JdbcTableOptions;
 import io.splashdam.connect.internal.jdbc.source.JdbcTableReader;
@@ -70,7 +71,8 @@ public record JdbcTableSource(
     public Source open(Context context) throws IOException {
         Map<String, String> committed = context.offsets();
         for (Map.Entry<String, String> offset : committed.entrySet()) {
-            if (!TableComparison.isOwn(offset.getKey()) && !offset.getKey().equals(WriterId.KEY)) {
+            if (!TableComparison.isOwn(offset.getKey())
+                    && !Set.of(WriterId.KEY, ComparedRows.KEY).contains(offset.getKey())) {
                 throw JdbcPosition.ofAnotherMode(offset.getValue());
             }
         }
@@ -116,6 +118,8 @@ public record JdbcTableSource(
     }
 
     private JdbcTableOptions options() {
-        return new JdbcTableOptions(database.client(), table, keyColumns, refresh, maxRows, clock);
+        String remedy =
+                "raise the limit, which needs 200 bytes of heap for each row, or read the table with incrementing or Debezium";
+        return new JdbcTableOptions(database.client(), table, keyColumns, refresh, maxRows, remedy, clock);
     }
 }

@@ -90,6 +90,11 @@ public final class TableComparison {
         return offsets;
     }
 
+    /** Applies a record that the topic has to the offsets that describe its rows. A null value deletes the row. */
+    public void putOffset(String key, byte @Nullable [] value, Map<String, String> offsets) {
+        offsets.compute(ROW + key, (partition, former) -> value == null ? null : digest(value));
+    }
+
     /** Begins a scan. It writes the changes that the previous scan has noticed, or all rows if there have been none. */
     public void beginScan() {
         scan++;

@@ -187,7 +187,8 @@ final class SourceTypes {
                 timestamp,
                 timeZone(connectorProperties),
                 delayMs == Integer.MIN_VALUE ? null : Duration.ofMillis(delayMs),
-                connectorProperties.number("batch.max.rows", 1000));
+                connectorProperties.number("batch.max.rows", 1000),
+                connectorProperties.flag("only.new.rows"));
     }
 
     private static @Nullable ZoneId timeZone(ConnectorProperties connectorProperties) {

@@ -178,11 +178,7 @@ public final class JdbcTableReader implements Source {
                 break;
             }
             bytes += compare(result, output);
-            if (++count > source.maxRows()) {
-                throw new IOException(
-                        source.table() + " has more than max.rows=" + source.maxRows() + " rows; raise the"
-                                + " limit, which needs 200 bytes of heap for each row, or read the table with incrementing or Debezium");
-            }
+            source.expectAtMostMaxRows(++count);
         }
         return bytes;
     }

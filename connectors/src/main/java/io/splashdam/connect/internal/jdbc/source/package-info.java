@@ -6,6 +6,7 @@
  *   JdbcTableReader ─ all rows, compared with the last reading ─► changes; source offsets: a digest of each row
  * </pre>
  *
+ * {@code ComparedRows} gives {@code JdbcSource} the second reader if its topic is read as a table.
  * A connection belongs to the thread of its task and is not reused after a failure.
  */
 @NullMarked
