@@ -12,7 +12,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,6 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Lets transactions of PostgreSQL commit in another order than that of their ids and timestamps. */
 class LateCommitsIT {
     private static final String JOIN = "(SELECT o.id, o.cents, s.city FROM orders o JOIN shops s USING (shop)) q";
+
+    private static final int TRANSACTIONS = 200;
 
     private static Postgres postgres;
 
@@ -208,6 +215,40 @@ class LateCommitsIT {
             }
         }
         assertThat(cents()).isEqualTo(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"query", "splashdam", "reader"})
+    void noRowOfBusyWritersIsMissed(String kind) throws Exception {
+        JdbcSource connector = kind.equals("query") ? JdbcSource.of(as("reader"), JOIN, "id") : byTime(kind, "changed");
+        try (ExecutorService threads = Executors.newFixedThreadPool(6);
+                Polled source = open(connector)) {
+            List<Future<Void>> writers = IntStream.range(0, 6)
+                    .mapToObj(_ -> threads.submit(this::writeRows))
+                    .toList();
+            while (!writers.stream().allMatch(Future::isDone)) {
+                source.poll(read, 1 << 20);
+            }
+            for (Future<Void> writer : writers) {
+                writer.get();
+            }
+        }
+        try (Polled source = TestSource.of(connector).once().open(read)) {
+            while (!source.isExhausted()) {
+                source.poll(read, 1 << 20);
+            }
+        }
+        assertThat(cents()).isEqualTo(6 * TRANSACTIONS);
+    }
+
+    private Void writeRows() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url, "splashdam", "")) {
+            Tables.execute(connection, "SET synchronous_commit = off");
+            for (int i = 0; i < TRANSACTIONS; i++) {
+                Tables.execute(connection, "BEGIN", insert(1), "COMMIT");
+            }
+        }
+        return null;
     }
 
     private Database as(String user) {
