@@ -1,15 +1,20 @@
 package io.splashdam.connect.jdbc;
 
+import io.splashdam.connect.internal.jdbc.source.ComparedRows;
 import io.splashdam.connect.internal.jdbc.source.JdbcPosition;
 import io.splashdam.connect.internal.jdbc.source.JdbcSourceOptions;
 import io.splashdam.connect.internal.jdbc.source.JdbcSourceReader;
+import io.splashdam.connect.internal.jdbc.source.JdbcTableOptions;
+import io.splashdam.connect.internal.jdbc.source.PositionCheck;
 import io.splashdam.connect.internal.table.TableComparison;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -20,19 +25,22 @@ import org.jspecify.annotations.Nullable;
  * Reads the new rows of a table as JSON objects, exactly once: {@code JdbcSource.of(database, "orders", "id")}. The key
  * of a record is the text of the incrementing column.
  *
- * <p>Rows must become visible in the order of this column. If transactions overlap, a row with a smaller value may be
- * committed after one with a larger value, and would be missed. For a table of PostgreSQL or MySQL whose inserts take their
- * values from a sequence or from {@code AUTO_INCREMENT}, the source waits for such transactions. Otherwise use a timestamp as well, with a delay that is
- * longer than any transaction.
+ * <p>If transactions overlap, a row with a smaller id or timestamp may be committed after one with a larger value. The source
+ * waits for such transactions in PostgreSQL, and for those with smaller ids in MySQL. SQLite has only one writer. In all other
+ * cases, the source requires {@link #withDelay}.
+ *
+ * <p>If the pipeline reads the topic only as a table, the source compares all rows like {@link JdbcTableSource}, so that changes
+ * and deletions arrive too. {@link #onlyNewRows} turns this off.
  *
  * @param table a name, or a query in parentheses with an alias
- * @param incrementing a column that identifies a row and whose values only grow; rows where it is NULL are not read
+ * @param incrementing a column that identifies a row and whose values only grow; a NULL stops the source
  * @param timestamp the column with the time of the last change, so that changed rows are read again; null reads only
- *     new rows. Rows where it is NULL are not read
+ *     new rows. A NULL stops the source
  * @param timeZone {@code db.timezone}: the time zone of a timestamp column that has none; null for the time zone of the
  *     connection
- * @param delay how long after its change a row is read; requires {@code timestamp}
+ * @param delay {@code timestamp.delay.ms}: see {@link #withDelay}; null if none is declared
  * @param maxRows the maximum number of rows per query
+ * @param readsOnlyNewRows {@code only.new.rows}: see {@link #onlyNewRows}
  */
 public record JdbcSource(
         Database database,
@@ -40,66 +48,128 @@ public record JdbcSource(
         String incrementing,
         @Nullable String timestamp,
         @Nullable ZoneId timeZone,
-        Duration delay,
-        int maxRows)
+        @Nullable Duration delay,
+        int maxRows,
+        boolean readsOnlyNewRows)
         implements RereadableSourceConnector {
     /** Validates the settings. */
     public JdbcSource {
         if (maxRows < 1) {
             throw new IllegalArgumentException("batch.max.rows=" + maxRows + ": expected at least 1");
         }
-        if (delay.isNegative()) {
+        if (delay != null && delay.isNegative()) {
             throw new IllegalArgumentException("timestamp.delay.ms=" + delay.toMillis() + ": expected at least 0");
         }
     }
 
-    /** Returns a source that reads new rows, but not changed ones. */
+    /** Creates a source without the declaration {@link #onlyNewRows}. */
+    public JdbcSource(
+            Database database,
+            String table,
+            String incrementing,
+            @Nullable String timestamp,
+            @Nullable ZoneId timeZone,
+            @Nullable Duration delay,
+            int maxRows) {
+        this(database, table, incrementing, timestamp, timeZone, delay, maxRows, false);
+    }
+
+    /** Returns a source that reads new rows in the order of a column. */
     public static JdbcSource of(Database database, String table, String incrementing) {
-        return new JdbcSource(database, table, incrementing, null, null, Duration.ZERO, 1000);
+        return new JdbcSource(database, table, incrementing, null, null, null, 1000);
     }
 
     /**
      * Returns a copy of this source that also reads changed rows. A row that changes several times between two queries
      * is read once.
      */
+    public JdbcSource withTimestamp(String column) {
+        return new JdbcSource(database, table, incrementing, column, timeZone, delay, maxRows, readsOnlyNewRows);
+    }
+
+    /** Returns a copy of this source {@linkplain #withTimestamp(String) with a timestamp} and {@linkplain #withDelay a delay}. */
     public JdbcSource withTimestamp(String column, Duration wait) {
-        return new JdbcSource(database, table, incrementing, column, timeZone, wait, maxRows);
+        return withTimestamp(column).withDelay(wait);
+    }
+
+    /**
+     * Returns a copy of this source that reads each row only after a delay. It declares the longest time between taking an id or
+     * a timestamp and committing its row. Zero declares that transactions never overlap.
+     */
+    public JdbcSource withDelay(Duration wait) {
+        return new JdbcSource(database, table, incrementing, timestamp, timeZone, wait, maxRows, readsOnlyNewRows);
     }
 
     /** Returns a copy of this source with another time zone for timestamp columns that have none. */
     public JdbcSource inTimeZone(ZoneId zone) {
-        return new JdbcSource(database, table, incrementing, timestamp, zone, delay, maxRows);
+        return new JdbcSource(database, table, incrementing, timestamp, zone, delay, maxRows, readsOnlyNewRows);
+    }
+
+    /**
+     * Returns a copy of this source that reads only the rows after its position, even if its topic is read as a table. This
+     * declares that rows are never deleted, and never change without a new timestamp.
+     */
+    public JdbcSource onlyNewRows() {
+        return new JdbcSource(database, table, incrementing, timestamp, timeZone, delay, maxRows, true);
     }
 
     @Override
     public Source open(Context context) throws IOException {
         Map<String, String> committed = context.offsets();
+        if (compares(context)) {
+            return ComparedRows.open(comparison(), context);
+        }
+        // The source then repeats its rows, which only a table tolerates.
+        if (context.isTable() && committed.containsKey(ComparedRows.KEY)) {
+            return ComparedRows.end(options(), context);
+        }
         for (String partition : committed.keySet()) {
             if (TableComparison.isOwn(partition)) {
                 throw JdbcPosition.ofAnotherMode(partition);
             }
         }
-        JdbcPosition position = JdbcPosition.parse(committed.get(table), timestamp != null);
-        return JdbcSourceReader.open(options(), position, new WriterId(committed));
+        return JdbcSourceReader.open(options(), context);
     }
 
-    /** Returns no findings. Does not connect to the database. */
+    /** A comparison continues when the topic gets another reader, because its table still needs the deletions. */
+    private boolean compares(Context context) {
+        return !readsOnlyNewRows && (context.isTable() || context.offsets().containsKey(ComparedRows.KEY));
+    }
+
+    /** Reports an edit if rows could be missed at the position. Reports nothing if the database is not available. */
     @Override
     public InputReview review(Context context) {
         WriterId writer = new WriterId(context.offsets());
         return new InputReview(
                 InputReview.Kind.KEYED_FEED,
-                List.of(),
+                compares(context) ? List.of() : objections(context),
                 List.of(),
                 List.of(),
                 "all rows of table " + table,
                 writer::hasWritten,
-                writer.offsets());
+                compares(context) ? ComparedRows.forRereading(table, context.offsets()) : writer.offsets());
+    }
+
+    private List<String> objections(Context context) {
+        try {
+            return PositionCheck.of(options(), context.offsets()).objections();
+        } catch (IOException e) {
+            // The source repeats the check when it is opened.
+            return List.of();
+        }
+    }
+
+    /** Records the present database. Keeps the position, or moves it back to the highest id of the table. */
+    @Override
+    public Map<String, String> accept(Context context) throws IOException {
+        return compares(context)
+                ? context.offsets()
+                : PositionCheck.of(options(), context.offsets()).accepted();
     }
 
     @Override
     public String position(String sourcePartition, String offset) {
-        return sourcePartition.equals(WriterId.KEY) ? "" : sourcePartition + ": " + offset;
+        return sourcePartition.equals(table) ? table + ": " + offset : "";
     }
 
     @Override
@@ -117,6 +187,20 @@ public record JdbcSource(
     @Override
     public String system() {
         return "table " + table;
+    }
+
+    private JdbcTableOptions comparison() {
+        String remedy = "to read it as a table, use Debezium, or declare with only.new.rows=true"
+                + PipelineRemedies.inJava("JdbcSource.onlyNewRows")
+                + " that rows are never deleted, and never change without a new timestamp";
+        return new JdbcTableOptions(
+                database.client(),
+                table,
+                List.of(incrementing),
+                Duration.ofMillis(JdbcTableSource.REFRESH_MS),
+                JdbcTableSource.MAX_ROWS,
+                remedy,
+                InstantSource.system());
     }
 
     private JdbcSourceOptions options() {

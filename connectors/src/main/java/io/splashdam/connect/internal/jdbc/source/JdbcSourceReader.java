@@ -6,6 +6,7 @@ import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.connect.internal.jdbc.sql.SqlFailure;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector.Context;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
@@ -17,43 +18,48 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.sql.Types;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Queries the rows after the last position, in order. Owned by the thread of the connector's task. */
 public final class JdbcSourceReader implements Source {
     private static final Logger log = EscapingLogger.of(JdbcSourceReader.class);
-    private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,18}");
     private static final int MAX_COUNT_SECONDS = 10;
 
     private final JdbcSourceOptions source;
+    private final String name;
     private final Connection connection;
+    private final OrderedRows ordered;
     private final DatabaseTable databaseTable;
     private final SourceColumn id;
     private final @Nullable SourceColumn time;
     private final RowReader reader;
     private final WriterId writer;
-    private final @Nullable OpenInserts openInserts;
+    private final OpenInserts openInserts;
     private @Nullable JdbcPosition position;
+    private boolean wasFull;
+
+    /** The offset that names the database, until it has been passed to the output. */
+    private @Nullable String unrecordedDatabase;
 
     private JdbcSourceReader(
-            JdbcSourceOptions source, Connection connection, @Nullable JdbcPosition position, WriterId writer)
+            JdbcSourceOptions source, Context context, Connection connection, @Nullable JdbcPosition position)
             throws IOException, SQLException {
         this.source = source;
+        this.name = context.name();
         this.connection = connection;
         this.position = position;
-        this.writer = writer;
-        this.databaseTable = DatabaseTable.find(source.database(), connection, source.table());
-        this.id = new SourceColumn(databaseTable.column(source.incrementing()), databaseTable.dialect());
-        String timestamp = source.timestamp();
-        this.time =
-                timestamp == null ? null : new SourceColumn(databaseTable.column(timestamp), databaseTable.dialect());
+        this.writer = new WriterId(context.offsets());
+        this.ordered = OrderedRows.find(source, connection);
+        this.databaseTable = ordered.table();
+        this.id = ordered.id();
+        this.time = ordered.time();
         this.reader = new RowReader(databaseTable);
-        this.openInserts = timestamp == null ? OpenInserts.of(connection, databaseTable, id, source.maxRows()) : null;
+        this.openInserts = OpenInserts.of(source, connection, ordered);
         if (time != null && time.column().hasTimeZone() && databaseTable.dialect() == Dialect.MYSQL) {
             // The position is compared with the column in the time zone of the session.
             try (Statement statement = connection.createStatement()) {
@@ -62,33 +68,27 @@ public final class JdbcSourceReader implements Source {
         }
     }
 
-    public static JdbcSourceReader open(JdbcSourceOptions source, @Nullable JdbcPosition position, WriterId writer)
-            throws IOException {
+    public static JdbcSourceReader open(JdbcSourceOptions source, Context context) throws IOException {
+        JdbcPosition position = JdbcPosition.parse(context.offsets().get(source.table()), source.timestamp() != null);
         Connection connection = source.database().connectForText();
         return source.database().openTable(connection, source.table(), () -> {
-            JdbcSourceReader reader = new JdbcSourceReader(source, connection, position, writer);
-            reader.warnOfRowsThatAreNotRead();
+            JdbcSourceReader reader = new JdbcSourceReader(source, context, connection, position);
+            reader.checkPosition(context.offsets());
+            reader.warnOfRowsInTheFuture();
             return reader;
         });
     }
 
-    /**
-     * Logs a warning if rows have NULL in the columns that define the order, or timestamps in the future, which are the
-     * result of a wrong time zone.
-     */
-    private void warnOfRowsThatAreNotRead() throws SQLException, IOException {
+    private void checkPosition(Map<String, String> offsets) throws IOException, SQLException {
+        PositionCheck check = PositionCheck.of(source, connection, ordered, offsets);
+        check.expectNoObjection(name);
+        String database = check.accepted().get(DatabaseIdentity.KEY);
+        unrecordedDatabase = Objects.equals(database, offsets.get(DatabaseIdentity.KEY)) ? null : database;
+    }
+
+    /** Such timestamps are usually the result of a wrong time zone. */
+    private void warnOfRowsInTheFuture() throws SQLException, IOException {
         SourceColumn timestamp = time;
-        for (SourceColumn column : timestamp == null ? List.of(id) : List.of(id, timestamp)) {
-            String name = column.column().quoted();
-            long count = column.column().isNullable() ? count(name + " IS NULL", null) : 0;
-            if (count > 0) {
-                log.warn(
-                        "{}: {} rows are not read, because their {} is NULL",
-                        source.table(),
-                        count,
-                        column.column().name());
-            }
-        }
         if (timestamp != null) {
             String soon = clock(timestamp).now(connection, Duration.ofMinutes(-1));
             long count = count(timestamp.column().quoted() + " > ?", soon);
@@ -106,14 +106,12 @@ public final class JdbcSourceReader implements Source {
     }
 
     /** Counts rows. Returns 0 if the query takes too long, as in a large table without an index on the column. */
-    private long count(String condition, @Nullable String parameter) throws SQLException {
+    private long count(String condition, String parameter) throws SQLException {
         String sql = "SELECT COUNT(*) FROM " + databaseTable.sql() + " WHERE " + condition;
         int halfOfTimeout = source.database().timeoutMs() / 2000;
-        try (PreparedStatement select = connection.prepareStatement(sql)) {
+        var query = new OrderedRows.Query(sql, List.of(parameter));
+        try (PreparedStatement select = ordered.prepare(connection, query, 1)) {
             select.setQueryTimeout(Math.max(1, Math.min(MAX_COUNT_SECONDS, halfOfTimeout)));
-            if (parameter != null) {
-                bindText(select, 1, parameter);
-            }
             try (ResultSet row = select.executeQuery()) {
                 row.next();
                 return row.getLong(1);
@@ -131,92 +129,34 @@ public final class JdbcSourceReader implements Source {
 
     @Override
     public boolean poll(SourceOutput output, long maxBytes) throws IOException {
-        String sql = sql();
-        boolean isFull;
         try {
-            String limit = openInserts == null
-                    ? null
-                    : openInserts.completeUpTo(connection, position == null ? null : position.incrementing());
-            reader.begin(connection);
-            try (PreparedStatement select = connection.prepareStatement(sql)) {
-                select.setMaxRows(source.maxRows());
-                bind(select, limit);
-                try (ResultSet rows = select.executeQuery()) {
-                    isFull = read(rows, writer.marking(output), maxBytes);
+            if (!wasFull) {
+                ordered.expectNoNull(connection);
+                if (position != null) {
+                    PositionCheck.expectNotBehind(name, connection, ordered, position);
                 }
+                connection.commit();
+            }
+            String limit = openInserts.completeUpTo(connection, position);
+            wasFull = limit != null && readUpTo(limit, writer.marking(output), maxBytes);
+            if (position != null && unrecordedDatabase != null) {
+                output.setOffset(DatabaseIdentity.KEY, unrecordedDatabase);
+                unrecordedDatabase = null;
             }
             // Ends the transaction, so that the next query sees new rows.
             connection.commit();
+            return wasFull || openInserts.withholdsFirstRows();
         } catch (SQLException e) {
-            throw SqlFailure.of(source.database(), sql, e);
+            throw SqlFailure.of(source.database(), reader.select(), e);
         }
-        return isFull || (openInserts != null && openInserts.withholdsFirstRows());
     }
 
-    private String sql() {
-        String idName = id.column().quoted();
-        StringBuilder sql = new StringBuilder(reader.select() + " WHERE " + idName + " IS NOT NULL");
-        SourceColumn timestamp = time;
-        if (timestamp == null) {
-            sql.append(openInserts == null ? "" : " AND " + idName + " <= ?");
-            sql.append(position == null ? "" : " AND " + idName + " > ?");
-            return sql.append(" ORDER BY ").append(idName).toString();
-        }
-        String timeName = timestamp.column().quoted();
-        sql.append(" AND ").append(timeName).append(" < ?");
-        if (position != null) {
-            sql.append(" AND (" + timeName + " > ? OR " + timeName + " = ? AND " + idName + " > ?)");
-        }
-        return sql.append(" ORDER BY ")
-                .append(timeName)
-                .append(", ")
-                .append(idName)
-                .toString();
-    }
-
-    private void bind(PreparedStatement select, @Nullable String limit) throws SQLException, IOException {
-        int index = 1;
-        if (openInserts != null) {
-            bindText(select, index++, limit);
-        }
-        SourceColumn timestamp = time;
-        if (timestamp != null) {
-            bindText(select, index++, clock(timestamp).now(connection, source.delay()));
-        }
-        JdbcPosition from = position;
-        if (from == null) {
-            return;
-        }
-        if (timestamp != null && from.timestamp() != null) {
-            String text = from.timestamp();
-            // Only SQLite, whose times are texts, has such values. Other databases might convert the time.
-            if (text.endsWith("Z") && !timestamp.column().hasTimeZone() && databaseTable.dialect() != Dialect.SQLITE) {
-                throw new IOException("the source offset '" + from + "' has a time zone, but the column "
-                        + timestamp.column().name()
-                        + " has none; choose a new connector name to read the table from its beginning,"
-                        + " which can repeat records");
-            }
-            bindText(select, index++, text);
-            bindText(select, index++, text);
-        }
-        bindText(select, index, from.incrementing());
-    }
-
-    /** Binds a value in the database's own text format, which the database converts to the type of the column. */
-    private void bindText(PreparedStatement select, int index, @Nullable String text) throws SQLException {
-        if (text == null) {
-            select.setNull(index, Types.NULL);
-        } else if (databaseTable.dialect() == Dialect.POSTGRESQL) {
-            select.setObject(index, text, Types.OTHER);
-        } else if (WHOLE_NUMBER.matcher(text).matches()) {
-            select.setLong(index, Long.parseLong(text));
-        } else {
-            // MySQL does not read the Z of a time in UTC.
-            select.setString(
-                    index,
-                    databaseTable.dialect() == Dialect.MYSQL
-                            ? text.replaceFirst("(?<=:\\d\\d|\\.\\d{1,6})Z$", "")
-                            : text);
+    private boolean readUpTo(String limit, SourceOutput output, long maxBytes) throws SQLException, IOException {
+        reader.begin(connection);
+        OrderedRows.Query page = ordered.between(reader.select(), position, limit);
+        try (PreparedStatement select = ordered.prepare(connection, page, source.maxRows());
+                ResultSet rows = select.executeQuery()) {
+            return read(rows, output, maxBytes);
         }
     }
 
