@@ -10,7 +10,9 @@ import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.Pipeline;
+import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,6 +40,7 @@ class DeletedInputTopicIT {
     Path temp;
 
     private boolean isMirror;
+    private boolean isJoined = true;
     private String printed = "";
 
     @Test
@@ -63,6 +66,34 @@ class DeletedInputTopicIT {
         assertThat(total()).isEqualTo(12);
     }
 
+    @Test
+    void anApplicationWithOneInputContinuesAfterAccept() throws Exception {
+        isJoined = false;
+        runAndDeleteTopic();
+
+        assertThat(execute("accept")).as(printed).isZero();
+        assertThat(execute("run")).as(printed).isZero();
+        assertThat(total()).isEqualTo(12);
+    }
+
+    @Test
+    void theMissingRecordsKeepALaterEditFromRecalculating() throws Exception {
+        runAndDeleteTopic();
+        assertThat(execute("accept")).as(printed).isZero();
+        assertThat(execute("run")).as(printed).isZero();
+        Files.writeString(temp.resolve("shops.csv"), "id,city\ns,Bergen\n");
+
+        assertThat(execute("run")).as(printed).isEqualTo(5);
+        assertThat(printed).contains("topic.orders", "have been deleted");
+        assertThat(total()).isEqualTo(12);
+
+        assertThat(execute("recalculate --reread orders --allow topic.orders"))
+                .as(printed)
+                .isZero();
+        assertThat(execute("recalculate --all")).as(printed).isZero();
+        assertThat(total()).isEqualTo(12);
+    }
+
     private void runAndDeleteTopic() throws IOException {
         Files.writeString(temp.resolve("orders.csv"), "shop,cents\ns,4\ns,7\n");
         Files.writeString(temp.resolve("shops.csv"), "id,city\ns,Oslo\n");
@@ -77,15 +108,14 @@ class DeletedInputTopicIT {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, UTF_8);
         Path file = temp.resolve("orders.csv");
+        boolean joins = isJoined;
         int code = Pipeline.builder("shop")
                 .set("console", "off")
                 .source("shops", DataFiles.mirror(temp.resolve("shops.csv")).as(CsvLines.of("id")))
                 .source("orders", (isMirror ? DataFiles.mirror(file) : DataFiles.feed(file)).as(CsvLines.of("shop")))
                 .application(
                         "sums",
-                        builder -> builder.withTypes(DeletedInputTopicIT.class).stream(
-                                        "orders", Consumed.of(Order.class))
-                                .join(builder.table("shops", Consumed.of(Shop.class)), (order, _) -> order)
+                        builder -> orders(builder.withTypes(DeletedInputTopicIT.class), joins)
                                 .groupByKey()
                                 .aggregate(() -> 0L, (_, order, sum) -> sum + order.cents())
                                 .toStream()
@@ -100,6 +130,11 @@ class DeletedInputTopicIT {
                 .execute(out, out, (command + " --embedded " + temp.resolve("data")).split(" "));
         printed = bytes.toString(UTF_8);
         return code;
+    }
+
+    private static KStream<String, Order> orders(StreamsBuilder builder, boolean joins) {
+        KStream<String, Order> orders = builder.stream("orders", Consumed.of(Order.class));
+        return joins ? orders.join(builder.table("shops", Consumed.of(Shop.class)), (order, _) -> order) : orders;
     }
 
     private String url() {

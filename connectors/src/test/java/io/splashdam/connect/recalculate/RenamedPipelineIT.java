@@ -74,6 +74,21 @@ class RenamedPipelineIT {
     }
 
     @Test
+    void twoPipelinesMayFillTheTopicOfATable() throws Exception {
+        Files.writeString(temp.resolve("orders.csv"), "shop,cents\ns,100\n");
+        for (String id : new String[] {"billing", "stock"}) {
+            PipelineBuilder program = orders(id)
+                    .application(
+                            id,
+                            builder -> builder.withTypes(RenamedPipelineIT.class)
+                                    .table("orders", Consumed.of(Order.class))
+                                    .toStream()
+                                    .to(id));
+            assertThat(execute(program, "run")).as(printed).isZero();
+        }
+    }
+
+    @Test
     void aPipelineWithoutAnApplicationRecalculatesItsTable() throws Exception {
         Files.writeString(temp.resolve("orders.csv"), "shop,cents\ns,100\n");
         assertThat(execute(orders("shop").sink("totals", "orders", table()), "run"))

@@ -66,6 +66,7 @@ class SecondLogIT {
     private final String table = "t" + UUID.randomUUID().toString().replace("-", "");
     private Database database;
     private SinkConnector sink;
+    private SinkConnector secondSink;
     private String sinkName = "out";
     private String printed = "";
 
@@ -142,6 +143,47 @@ class SecondLogIT {
     }
 
     @Test
+    void aCopyThatHasRunReplacesTheResultsInsteadOfContinuingThem() throws Exception {
+        use(Kind.SQLITE);
+        orders("server", "a,1");
+        assertThat(execute("server", 1)).isZero();
+        copy("server", "laptop");
+        orders("server", "b,2");
+        assertThat(execute("server", 1)).isZero();
+        orders("server", "c,3", "d,4", "e,5");
+        SinkConnector production = sink;
+        sink = FileSink.into(temp.resolve("trial"));
+        assertThat(execute("laptop", 1)).as(printed).isZero();
+        sink = production;
+
+        assertThat(execute("laptop", 1, "accept")).as(printed).isZero();
+        assertThat(execute("laptop", 1)).as(printed).isEqualTo(5);
+        assertThat(printed).contains("--take-over sink.out");
+
+        assertThat(execute("laptop", 1, "recalculate --take-over sink.out"))
+                .as(printed)
+                .isZero();
+        assertThat(results()).containsExactly("a,1", "b,2", "c,3", "d,4", "e,5");
+    }
+
+    @Test
+    void aRefusedAcceptLeavesAllTargetsToTheOriginal() throws Exception {
+        use(Kind.SQLITE);
+        secondSink = FileSink.into(temp.resolve("files"));
+        orders("server", "a,100");
+        assertThat(execute("server", 1)).as(printed).isZero();
+        copy("server", "laptop");
+
+        try (Splashdam log = Splashdam.open(temp.resolve("server-data"));
+                Pipeline service = program("server", 1).build(Embedded.on(log))) {
+            service.serve();
+            assertThat(service.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
+            assertThat(execute("laptop", 1, "accept")).as(printed).isEqualTo(5);
+        }
+        assertThat(execute("server", 1)).as(printed).isZero();
+    }
+
+    @Test
     void anOlderCopyThatIsPutBackAsks() throws Exception {
         use(Kind.SQLITE);
         orders("server", "a,100");
@@ -185,6 +227,12 @@ class SecondLogIT {
             orders("server", "a,100");
             assertThat(execute("server", 1)).as(printed).isZero();
             copy("server", "laptop");
+            SinkConnector production = sink;
+            // The receiver has a second name, which stands for the address of a trial.
+            sink = HttpSink.single(
+                    URI.create("http://localhost:" + receiver.getAddress().getPort() + "/"));
+            assertThat(execute("laptop", 1)).as(printed).isZero();
+            sink = production;
             orders("laptop", "b,200");
 
             assertThat(execute("laptop", 1)).as(printed).isEqualTo(5);
@@ -365,7 +413,7 @@ class SecondLogIT {
     }
 
     private PipelineBuilder program(String machine, int factor) {
-        return Pipeline.builder(table)
+        PipelineBuilder program = Pipeline.builder(table)
                 .set("console", "off")
                 .set("state.dir", temp.resolve(machine + "-state").toString())
                 .source("orders", DataFiles.feed(inputOf(machine)).as(CsvLines.of("id")))
@@ -376,6 +424,7 @@ class SecondLogIT {
                                 .to("results"))
                 .sink(sinkName, "results", sink, Order.class)
                 .recalculateOnChange("sink.out");
+        return secondSink == null ? program : program.sink("second", "results", secondSink, Order.class);
     }
 
     private int execute(String machine, int factor) {

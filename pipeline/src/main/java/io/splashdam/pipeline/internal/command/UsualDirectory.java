@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers which default data directory a pipeline has used on this machine (ADR 214). A start in another working directory would
+ * Remembers which default data directory a pipeline has last used on this machine (ADR 214). A start in another working directory would
  * create a new log, and a sink that records nothing in its target would send all results again.
  *
  * @param notes has a file for each such sink, with the path of the data directory
@@ -60,7 +60,7 @@ record UsualDirectory(Path notes) {
                             + " would send all results again.\nTo continue, start it in " + usual.getParent()
                             + ". To start from nothing, use --embedded " + data);
         }
-        if (!Files.exists(note) || !OpenedLog.exists(usual)) {
+        if (!Files.exists(note) || !usual.equals(data)) {
             Files.createDirectories(notes);
             Files.writeString(note, data.toString());
         }

@@ -10,6 +10,7 @@ import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.io.IOException;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,14 +56,17 @@ public record TargetOwner(PipelineRecords records) {
         return sink instanceof ReplacingSinkConnector owned ? owned.owner(records.pipelineId()) : Optional.empty();
     }
 
-    /** Returns true if another copy of this log has written a target. Returns false if the target is not available. */
-    boolean isOfOtherCopy(SinkConnector sink) {
+    /**
+     * Returns true if this log is a copy that has not run yet, and its original has written a target. After a run, the offsets of the
+     * two logs mean different records. Returns false if the target is not available.
+     */
+    boolean isOfOriginal(SinkConnector sink) {
         try {
             Optional<String> owner = ownerOf(sink);
-            return owner.isPresent()
-                    && logId().filter(own ->
-                                    !own.equals(owner.get()) && own.regionMatches(0, owner.get(), 0, SHARED_CHARACTERS))
-                            .isPresent();
+            Metadata stored = records.read();
+            Optional<String> original =
+                    stored.get(Place.TYPE, RecordType.SINGLE).flatMap(place -> logId(stored, place));
+            return owner.isPresent() && owner.equals(original) && !owner.equals(logId());
         } catch (IOException e) {
             log.debug("The owner of {} is unknown", sink.system(), e);
             return false;
@@ -114,11 +118,40 @@ public record TargetOwner(PipelineRecords records) {
         }
     }
 
+    /** Records this log in all targets, by the names of their sinks. After a failure, each has its former owner again. */
+    public void takeOverAll(Map<String, SinkConnector> sinks) {
+        Map<ReplacingSinkConnector, String> former = new IdentityHashMap<>();
+        sinks.forEach((name, sink) -> {
+            try {
+                Optional<String> owner = ownerOf(sink);
+                takeOver(sink);
+                owner.ifPresent(id -> former.put((ReplacingSinkConnector) sink, id));
+            } catch (IOException e) {
+                former.forEach((taken, id) -> giveBack(taken, id, e));
+                throw new PipelineException(
+                        PipelineException.Reason.CONFLICT,
+                        "sink." + name + " cannot take " + sink.system() + " over: " + e.getMessage(),
+                        e);
+            }
+        });
+    }
+
+    private void giveBack(ReplacingSinkConnector sink, String owner, IOException failure) {
+        try {
+            sink.setOwner(records.pipelineId(), owner);
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
     /** Returns the random id of the pipeline's log, unless it has none yet. A copy of the log has another end. */
     public Optional<String> logId() {
         Metadata stored = records.read();
-        String copy = Place.of(records.logClient(), stored.get(Place.TYPE, RecordType.SINGLE))
-                .copy();
+        return logId(stored, Place.of(records.logClient(), stored.get(Place.TYPE, RecordType.SINGLE)));
+    }
+
+    private static Optional<String> logId(Metadata stored, Place place) {
+        String copy = place.copy();
         return stored.all(LOG_ID).keySet().stream()
                 .findFirst()
                 .map(id -> copy.isEmpty() ? id : id.substring(0, SHARED_CHARACTERS) + "." + copy);
@@ -136,7 +169,7 @@ public record TargetOwner(PipelineRecords records) {
     }
 
     private PipelineException describe(Map<String, SinkConnector> sinks) {
-        if (sinks.values().stream().allMatch(this::isOfOtherCopy)) {
+        if (sinks.values().stream().allMatch(this::isOfOriginal)) {
             return LogCopy.question(records.pipelineId(), sinks, List.of());
         }
         String targets = sinks.entrySet().stream()

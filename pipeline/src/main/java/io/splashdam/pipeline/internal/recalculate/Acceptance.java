@@ -10,6 +10,7 @@ import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.provenance.Reason;
 import io.splashdam.pipeline.internal.reset.Stopped;
+import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.IOException;
@@ -23,7 +24,7 @@ final class Acceptance {
     private Acceptance() {}
 
     /** Returns the differences that have been accepted. */
-    static List<Difference> execute(Review review) {
+    static List<Difference> execute(Review review, PipelineInstance instance) {
         if (review.isRecalculating()) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,
@@ -32,7 +33,7 @@ final class Acceptance {
         List<Part> feeds = review.editedFeeds();
         if (!feeds.isEmpty()) {
             // The start has asked only about these. The next run still follows its mirrors and its code.
-            acceptInputs(review, feeds);
+            acceptInputs(review, feeds, instance);
             return review.differences((part, cause) -> feeds.contains(part));
         }
         List<Part> sources = review.graph.parts().stream()
@@ -41,7 +42,7 @@ final class Acceptance {
                                 part,
                                 cause -> cause == Cause.CONFLICT || cause == Cause.NEWER_ROWS || cause == Cause.KEPT))
                 .toList();
-        acceptInputs(review, sources);
+        acceptInputs(review, sources, instance);
         review.graph.parts().stream()
                 .filter(review::isTargetRemoved)
                 .forEach(sink -> acceptRemovedTarget(review, sink));
@@ -61,11 +62,11 @@ final class Acceptance {
         return review.differences(any -> true);
     }
 
-    private static void acceptInputs(Review review, List<Part> sources) {
+    private static void acceptInputs(Review review, List<Part> sources, PipelineInstance instance) {
         try (Stopped stopped = new Stopped(review.request, sources)) {
             stopped.await();
             stopped.fence();
-            sources.forEach(source -> acceptInput(review, source));
+            sources.forEach(source -> acceptInput(review, source, instance));
         }
     }
 
@@ -79,9 +80,9 @@ final class Acceptance {
         }
     }
 
-    private static void acceptInput(Review review, Part part) {
+    private static void acceptInput(Review review, Part part, PipelineInstance instance) {
         if (review.wouldRepeatItself(part)) {
-            SourceOffsets.continueInNewTopic(review.records, part.id());
+            DeletedInput.accept(review, part, instance);
             return;
         }
         try {

@@ -27,10 +27,13 @@ final class History {
         this.cluster = input.cluster();
         this.topic = input.name();
     }
-    /** Returns true if a topic exists, and retention has deleted some of its records. */
+    /** Returns true if a topic exists, and retention or a user has deleted some of its records. */
     boolean hasExpired() {
         if (cluster.logClient().partitionCount(topic) < 0) {
             return false;
+        }
+        if (DeletedInput.of(input.records(), topic).isPresent()) {
+            return true;
         }
         Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
         if (first.values().stream().allMatch(offset -> offset == 0)
@@ -48,6 +51,10 @@ final class History {
     Optional<String> expired() {
         if (!hasExpired()) {
             return Optional.empty();
+        }
+        Optional<DeletedInput> deleted = DeletedInput.of(input.records(), topic);
+        if (deleted.isPresent()) {
+            return Optional.of("its records from before " + deleted.get().since() + " have been deleted");
         }
         Map<TopicPartition, Long> first = cluster.offsets(topic, Start.BEGINNING);
         OptionalLong sinceMs = first.entrySet().stream()

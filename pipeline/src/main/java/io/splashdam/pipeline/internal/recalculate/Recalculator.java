@@ -69,6 +69,9 @@ final class Recalculator {
                         review.input(source).map(InputReview::offsets).orElse(Map.of()),
                         true);
             }
+            if (source.source() != null) {
+                DeletedInput.forget(review.records, review.topicOf(source).name());
+            }
             if (review.isMirror(source)) {
                 UnmatchedEvents.forget(review.topicOf(source));
             }

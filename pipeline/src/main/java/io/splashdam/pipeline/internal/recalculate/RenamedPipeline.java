@@ -39,11 +39,15 @@ record RenamedPipeline(Review review) {
         }
     }
 
-    /** Pipelines that do not read the topic are left out, because each machine may have one that ships the files at the same path. */
+    /**
+     * Repeated rows do not change a table. Pipelines that do not read the topic are left out too, because each machine may have one
+     * that ships the files at the same path.
+     */
     private boolean startsInFilledTopic(Part part) {
         return part.source() != null
                 && !(part.source() instanceof Receiver.Factory)
                 && !review.hasProgress(part)
+                && !review.definition().graph().isOnlyTable(topicOf(part))
                 && !review.graph.readersOf(topicOf(part)).isEmpty()
                 && review.records.logClient().hasRecords(topicOf(part));
     }

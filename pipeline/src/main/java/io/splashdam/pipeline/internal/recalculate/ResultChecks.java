@@ -123,7 +123,7 @@ public final class ResultChecks {
                 return ofCopy;
             }
             findings.add(NewSinks.position(reviewer.review()));
-            List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review()));
+            List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review(), instance));
             accepted.removeAll(reviewer.newReview().differences(any -> true));
             return accepted;
         });

@@ -134,7 +134,7 @@ final class Review {
             addFound(
                     part,
                     Cause.CONFLICT,
-                    "its topic has been deleted, so the applications would count its input a second time");
+                    "its topic has been deleted or renamed, so the applications would count its input a second time");
         }
         try {
             if (source instanceof RepeatingSource repeating) {

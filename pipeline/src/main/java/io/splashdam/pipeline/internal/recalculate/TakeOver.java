@@ -6,7 +6,6 @@ import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.internal.provenance.LogCopy;
 import io.splashdam.pipeline.internal.provenance.TargetOwner;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
-import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,16 +66,9 @@ final class TakeOver {
 
     /** Must be called after the recalculation has been recorded, so that no sink continues with the other log's results. */
     void finish() {
-        copy.recordPlace();
-        taken.forEach((name, sink) -> {
-            try {
-                owner.takeOver(sink);
-            } catch (IOException e) {
-                throw new PipelineException(
-                        Reason.CONFLICT,
-                        "sink." + name + " cannot take " + sink.system() + " over: " + e.getMessage(),
-                        e);
-            }
-        });
+        if (!taken.isEmpty()) {
+            owner.takeOverAll(taken);
+            copy.recordAccepted();
+        }
     }
 }

@@ -110,6 +110,11 @@ public final class StartChecks {
         create(missing);
     }
 
+    /** Creates the missing topics as a start would. */
+    public void createMissingTopics() {
+        create(TopicPlan.missingTopics(parts, logClient));
+    }
+
     private List<StartPreview> previews() {
         Map<String, Integer> planned = partitionCounts(TopicPlan.missingTopics(parts, logClient));
         new RenameCheck(parts, logClient).verify();
