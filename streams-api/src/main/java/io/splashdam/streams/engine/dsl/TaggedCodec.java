@@ -46,7 +46,7 @@ public final class TaggedCodec implements CodecSerde<Object> {
     private final boolean isKey;
     private final byte[] tagStart;
 
-    /** Is this codec if it writes no tags. */
+    /** Writes no tags. */
     private final TaggedCodec forOutput;
 
     /** Is this codec if it writes the keys of a store without tags. */
@@ -67,18 +67,27 @@ public final class TaggedCodec implements CodecSerde<Object> {
             @Nullable Composite components,
             boolean isOpen) {}
 
-    private TaggedCodec(DeclaredTypes types, boolean isKey, String tagStart, boolean isOfResults) {
+    /** @param output the codec without tags, if this one is its {@link #forResults} */
+    private TaggedCodec(DeclaredTypes types, boolean isKey, String tagStart, @Nullable TaggedCodec output) {
         this.types = types;
         this.containers = new Containers(types);
         this.isKey = isKey;
         this.tagStart = tagStart.getBytes(ISO_8859_1);
-        this.forOutput = tagStart.isEmpty() ? this : new TaggedCodec(types, isKey, "", false);
-        this.forResults = isOfResults ? this : new TaggedCodec(types, isKey, "", true);
-        this.isOfResults = isOfResults;
+        this.isOfResults = output != null;
+        if (output != null) {
+            this.forOutput = output;
+            this.forResults = this;
+        } else if (tagStart.isEmpty()) {
+            this.forOutput = this;
+            this.forResults = new TaggedCodec(types, isKey, "", this);
+        } else {
+            this.forOutput = new TaggedCodec(types, isKey, "", null);
+            this.forResults = forOutput.forResults;
+        }
     }
 
     static Serde<Object> serde(DeclaredTypes types, boolean isKey) {
-        var codec = new TaggedCodec(types, isKey, isKey ? PartitionHash.KEY_TAG : "\377", false);
+        var codec = new TaggedCodec(types, isKey, isKey ? PartitionHash.KEY_TAG : "\377", null);
         return Codecs.sides(codec.serializer(), codec.deserializer());
     }
 
@@ -295,6 +304,12 @@ public final class TaggedCodec implements CodecSerde<Object> {
         }
         boolean isStored = isOfResults || tagStart.length > 0;
         return isStored ? codec.forKeys().forResults() : codec.forKeys();
+    }
+
+    /** Bytes without tags cannot be read, so the key of a replayed letter has to be copied to its next letter. */
+    @Override
+    public Codec<Object> format() {
+        return isOfResults ? forOutput : this;
     }
 
     @Override
