@@ -316,7 +316,8 @@ class PipelineFileIT {
         succeed("a>copy:raw:result");
 
         assertThat(run("b>copy:raw:result").err()).contains("app.b.application.id=sums-a");
-        assertThat(run("a>copy:raw:result application.id=other").err()).contains("app.a.application.id=sums-a");
+        assertThat(run("a>copy:raw:result application.id=other").err())
+                .contains("keep its id with application.id=sums.");
         succeed("b>copy:raw:elsewhere topic.result.partitions=1");
 
         assertThat(TestPipelines.results(temp)).hasSize(10);

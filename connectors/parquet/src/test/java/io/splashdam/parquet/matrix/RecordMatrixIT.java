@@ -291,7 +291,9 @@ class RecordMatrixIT {
         Outcomes outcomes = new Outcomes(samples);
         for (String path : List.of("withTypes", "JsonSerde", "topic")) {
             for (String part : List.of(" key", " value")) {
-                softly.assertThat(outcomes.of(seen(path + part).values(), List.of(), true))
+                // In the key of a store, 7.5 and 7.50 are the same number.
+                boolean hasScales = path.equals("topic") || part.equals(" value");
+                softly.assertThat(outcomes.of(seen(path + part).values(), List.of(), hasScales))
                         .as(path + part)
                         .containsExactlyElementsOf(Outcomes.exceptions(path));
             }

@@ -224,7 +224,6 @@ public final class PipelineRun implements AutoCloseable {
         instance.openServers();
         RescaleForThreads.apply(instance);
         checks.beforeStart(instance, isService, isSecondRun);
-        instance.logCopy().recordPlace();
         instance.expectRunning();
         return OPENING;
     }

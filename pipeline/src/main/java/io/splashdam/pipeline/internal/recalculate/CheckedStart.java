@@ -88,6 +88,7 @@ public final class CheckedStart {
 
     /** Stores what the next results come from. Called when the checks of the start have passed, and before any record flows. */
     public void record() {
+        instance.logCopy().recordPlace();
         changes.write();
         unmatched = UnmatchedEvents.beforeRun(mirroredTables, instance);
         warnings.forEach(log::warn);
