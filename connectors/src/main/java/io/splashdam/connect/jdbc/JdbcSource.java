@@ -62,21 +62,9 @@ public record JdbcSource(
         }
     }
 
-    /** Creates a source without the declaration {@link #onlyNewRows}. */
-    public JdbcSource(
-            Database database,
-            String table,
-            String incrementing,
-            @Nullable String timestamp,
-            @Nullable ZoneId timeZone,
-            @Nullable Duration delay,
-            int maxRows) {
-        this(database, table, incrementing, timestamp, timeZone, delay, maxRows, false);
-    }
-
     /** Returns a source that reads new rows in the order of a column. */
     public static JdbcSource of(Database database, String table, String incrementing) {
-        return new JdbcSource(database, table, incrementing, null, null, null, 1000);
+        return new JdbcSource(database, table, incrementing, null, null, null, 1000, false);
     }
 
     /**

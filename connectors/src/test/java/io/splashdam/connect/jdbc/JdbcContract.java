@@ -274,9 +274,9 @@ abstract class JdbcContract {
         Tables.execute(connection, "INSERT INTO orders VALUES (8, '2026-01-01 00:00:00')");
         JdbcSource two =
                 // Reads two rows per query.
-                new JdbcSource(database(), "orders", "id", "changed", null, Duration.ZERO, 2);
+                new JdbcSource(database(), "orders", "id", "changed", null, Duration.ZERO, 2, false);
         assertThat(readAll(two, new CollectingOutput()).keys).containsExactly("1", "2", "3", "7", "8", "9");
-        JdbcSource newRows = new JdbcSource(database(), "orders", "id", null, null, Duration.ZERO, 2);
+        JdbcSource newRows = new JdbcSource(database(), "orders", "id", null, null, Duration.ZERO, 2, false);
         assertThat(readAll(newRows, new CollectingOutput()).keys).containsExactly("1", "2", "3", "7", "8", "9");
     }
 

@@ -421,7 +421,7 @@ abstract class MysqlContract {
                 "INSERT INTO items VALUES (1, 1), (5, 1), (7, 1)",
                 "BEGIN",
                 "INSERT INTO orders VALUES (6, FALSE)");
-        var source = new JdbcSource(database, query, "n", null, null, Duration.ZERO, 3);
+        var source = new JdbcSource(database, query, "n", null, null, Duration.ZERO, 3, false);
         CollectingOutput read = new CollectingOutput();
         try (LogCapture log = new LogCapture();
                 Polled open = TestSource.of(source).once().open(read)) {
