@@ -1,0 +1,49 @@
+package io.splashdam.pipeline.internal.index;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class DigestTableTest {
+    private final Digester digester = new Digester();
+
+    @Test
+    void equalsAMapBeyondTheLimitOfTheHeap() {
+        var random = new Random(1);
+        Map<Integer, Long> sums = new HashMap<>();
+        try (var table = new DigestTable(2)) {
+            for (int i = 0; i < 400_000; i++) {
+                int id = random.nextInt(300_000);
+                long slot = table.add(digester.add(id).finish());
+                table.increase(slot, 1, i);
+                sums.merge(id, (long) i, Long::sum);
+            }
+
+            Map<Integer, Long> found = new HashMap<>();
+            for (int id = 0; id < 300_000; id++) {
+                long slot = table.find(digester.add(id).finish());
+                if (slot != DigestTable.MISSING) {
+                    found.put(id, table.get(slot, 0) + table.get(slot, 1));
+                }
+            }
+            assertThat(table.size()).isEqualTo(sums.size());
+            assertThat(found.equals(sums)).isTrue();
+        }
+    }
+
+    @Test
+    void theBordersOfPartsCount() {
+        Digest first =
+                digester.add("ab".getBytes(UTF_8)).add("c".getBytes(UTF_8)).finish();
+        Digest second =
+                digester.add("a".getBytes(UTF_8)).add("bc".getBytes(UTF_8)).finish();
+
+        assertThat(first).isNotEqualTo(second);
+        assertThat(digester.add(null).finish())
+                .isNotEqualTo(digester.add(new byte[0]).finish());
+    }
+}
