@@ -11,29 +11,38 @@ import java.util.Map;
 
 /** Opens a connector without a pipeline, with the parameters that a pipeline would give it. Immutable. */
 public record TestSource(
-        SourceConnector connector, boolean isOnce, boolean isTable, SourceHistory history, Runnable wakeUp)
+        SourceConnector connector,
+        boolean isOnce,
+        boolean isTable,
+        Repeats repeats,
+        SourceHistory history,
+        Runnable wakeUp)
         implements SourceConnector {
     /** Returns the source of a service with an empty topic, or the argument if that has its parameters already. */
     public static TestSource of(SourceConnector connector) {
         return connector instanceof TestSource given
                 ? given
-                : new TestSource(connector, false, false, (fromMs, receiver) -> {}, () -> {});
+                : new TestSource(connector, false, false, Repeats.COUNT, (fromMs, receiver) -> {}, () -> {});
     }
 
     public TestSource once() {
-        return new TestSource(connector, true, isTable, history, wakeUp);
+        return new TestSource(connector, true, isTable, repeats, history, wakeUp);
     }
 
     public TestSource asTable() {
-        return new TestSource(connector, isOnce, true, history, wakeUp);
+        return new TestSource(connector, isOnce, true, Repeats.REPLACE, history, wakeUp);
+    }
+
+    public TestSource withRepeats(Repeats readers) {
+        return new TestSource(connector, isOnce, isTable, readers, history, wakeUp);
     }
 
     public TestSource withHistory(SourceHistory topic) {
-        return new TestSource(connector, isOnce, isTable, topic, wakeUp);
+        return new TestSource(connector, isOnce, isTable, repeats, topic, wakeUp);
     }
 
     public TestSource withWakeUp(Runnable action) {
-        return new TestSource(connector, isOnce, isTable, history, action);
+        return new TestSource(connector, isOnce, isTable, repeats, history, action);
     }
 
     @Override
@@ -59,7 +68,7 @@ public record TestSource(
     }
 
     private Context context(Map<String, String> offsets, boolean ends) {
-        return new Context("NAME", Map.copyOf(offsets), ends, isTable, history, wakeUp);
+        return new Context("NAME", Map.copyOf(offsets), ends, isTable, repeats, history, wakeUp);
     }
 
     /** Remembers the result of the last poll, as a task does. */

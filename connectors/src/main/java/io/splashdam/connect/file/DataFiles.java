@@ -6,12 +6,15 @@ import io.splashdam.broker.storage.Schemes;
 import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.TextLines;
+import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.internal.file.data.DataFileOptions;
 import io.splashdam.connect.internal.file.data.EventFileSource;
+import io.splashdam.connect.internal.file.data.EventIds;
 import io.splashdam.connect.internal.file.data.EventOffsets;
 import io.splashdam.connect.internal.file.data.EventReview;
 import io.splashdam.connect.internal.file.data.FileSelection;
 import io.splashdam.connect.internal.file.data.FileWatch;
+import io.splashdam.connect.internal.file.data.LineDigests;
 import io.splashdam.connect.internal.file.data.ParquetFile;
 import io.splashdam.connect.internal.file.data.TableFileSource;
 import io.splashdam.connect.internal.file.data.TableOffsets;
@@ -20,14 +23,17 @@ import io.splashdam.connect.internal.file.read.RecordSettings;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +64,8 @@ public final class DataFiles implements RereadableSourceConnector {
     private long settleMs = 1000;
     private boolean hasHivePartitioning = true;
     private @Nullable String fileNameField;
+    private EventIds ids = EventIds.UNDECLARED;
+    private boolean isInOrderOfArrival;
     private InstantSource clock = InstantSource.system();
 
     private DataFiles(Path path, @Nullable String glob, boolean isMirror) {
@@ -93,8 +101,8 @@ public final class DataFiles implements RereadableSourceConnector {
     }
 
     /**
-     * Reads files that deliver records and may forget them. The records of a deleted file stay. An overwritten file delivers the
-     * records that it did not have before, as a rolling export needs it. A corrected line stops the source. If the pipeline reads
+     * Reads files that deliver records and may forget them. The records of a deleted file stay. A line with a
+     * {@linkplain #identifiedBy known id} is skipped, so exports may overlap. A corrected line stops the source. If the pipeline reads
      * the topic only as a table, new and changed rows apply from now on, and vanished rows stay.
      *
      * @param pathOrGlob as for {@link #mirror(String)}
@@ -110,6 +118,36 @@ public final class DataFiles implements RereadableSourceConnector {
     /** Returns a copy that splits each file into records of this format. The default is lines of text. */
     public DataFiles as(FileFormat form) {
         return with(copy -> copy.format = form);
+    }
+
+    /**
+     * Returns a copy in which these columns identify an event, in all files. A feed skips a line whose id is known, and stops if that
+     * line differs from the known one. A corrected line of a mirror keeps its place, so its results are not sent again. By default, a
+     * column {@code id} is the id, unless a file repeats one of its values.
+     *
+     * @param columns {@code "*"} stands for the whole line
+     */
+    public DataFiles identifiedBy(String... columns) {
+        EventIds declared = ids.withColumns(List.of(columns));
+        return with(copy -> copy.ids = declared);
+    }
+
+    /** Returns a copy in which each line is another event. A feed then delivers all lines of a file that has been overwritten or edited. */
+    public DataFiles withoutIds() {
+        return with(copy -> copy.ids = ids.withoutIds());
+    }
+
+    /** Returns a feed in which two lines of an event may differ in these columns, such as the time of the export. */
+    public DataFiles ignoring(String... columns) {
+        return with(copy -> copy.ids = ids.ignoring(List.of(columns)));
+    }
+
+    /**
+     * Returns a feed of rows in which the file that arrives last has the newest rows. By default, that is the file with the greatest
+     * path, and the source stops at a file that arrives too late.
+     */
+    public DataFiles inOrderOfArrival() {
+        return with(copy -> copy.isInOrderOfArrival = true);
     }
 
     /**
@@ -187,6 +225,8 @@ public final class DataFiles implements RereadableSourceConnector {
         copy.settleMs = settleMs;
         copy.hasHivePartitioning = hasHivePartitioning;
         copy.fileNameField = fileNameField;
+        copy.ids = ids;
+        copy.isInOrderOfArrival = isInOrderOfArrival;
         copy.clock = clock;
         change.accept(copy);
         return copy;
@@ -195,6 +235,10 @@ public final class DataFiles implements RereadableSourceConnector {
     @Override
     public Source open(Context given) throws IOException {
         DataFileOptions files = options(given);
+        if (ids.rule() == EventIds.Rule.COLUMNS && (format instanceof TextLines || format instanceof WholeFiles)) {
+            throw new IOException("id=" + String.join(",", ids.columns())
+                    + ": this format has no columns; choose csv, json or parquet, or declare id=* or id=none");
+        }
         if (format instanceof ParquetRows) {
             // A missing module is reported before the first file arrives.
             ParquetFile.factory();
@@ -221,6 +265,11 @@ public final class DataFiles implements RereadableSourceConnector {
         return files.isTable()
                 ? new TableOffsets(files, given.offsets()).accept(new FileWatch(files).list())
                 : new EventReview(files, given.offsets()).accept();
+    }
+
+    @Override
+    public Function<SourceRecord, byte @Nullable []> eventIds() {
+        return new LineDigests(ids, format, fileNameField)::idOf;
     }
 
     @Override
@@ -299,6 +348,8 @@ public final class DataFiles implements RereadableSourceConnector {
                 settleMs,
                 hasHivePartitioning,
                 fileNameField,
+                ids,
+                isInOrderOfArrival,
                 clock,
                 context);
     }

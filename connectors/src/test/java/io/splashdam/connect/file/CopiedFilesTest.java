@@ -183,6 +183,7 @@ class CopiedFilesTest {
 
     private DataFiles inbox() {
         return DataFiles.feed(temp.resolve("d"))
+                .withoutIds()
                 .movingTo(temp.resolve("d").resolve("done"))
                 .withClock(() -> Instant.ofEpochMilli(nowMs));
     }

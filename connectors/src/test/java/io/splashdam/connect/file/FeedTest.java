@@ -6,34 +6,68 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.connect.TestSource;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector.Repeats;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Overwrites the file of a feed of events. Each word is a line. */
+/** Delivers exports to a feed of events. Each word is a line, and a slash begins the next export. */
 class FeedTest extends DataFilesFixture {
-    private DataFiles feed() {
-        return feed("*");
+    private static final String QUESTION = "cannot tell which lines are new";
+
+    private DataFiles feed;
+    private String header = "id,n";
+
+    /** If this is true, each export has a name of its own. Otherwise it overwrites the file a. */
+    private boolean hasNewNames;
+
+    private int exports;
+
+    @BeforeEach
+    void createFeed() {
+        feed = feed("*").as(CsvLines.of(null));
     }
 
     private void export(String words) throws IOException {
-        write("a", words.isBlank() ? "" : words.strip().replace(' ', '\n') + "\n");
+        String lines = Stream.of(words.split(" "))
+                .filter(word -> !word.isEmpty())
+                .map(word -> (word.matches("\\w") ? word + ",a" : word) + "\n")
+                .collect(Collectors.joining());
+        write(hasNewNames ? "a" + (100 + exports++) : "a", header + "\n" + lines);
     }
 
-    private void runAll(String exports) throws IOException {
-        for (String words : exports.split("/", -1)) {
+    private void runAll(String all) throws IOException {
+        for (String words : all.split("/", -1)) {
             export(words);
-            assertNoFindings(feed());
-            run(feed());
+            assertThat(review(feed).edits()).isEmpty();
+            run(feed);
         }
     }
 
+    /** Returns the lines of the topic in the form of the exports. */
+    private List<String> lines() {
+        return topic().stream()
+                .map(json -> json.replaceAll("\"[^\"]*\":|[{}\"]", "").replaceAll(",a$", ""))
+                .toList();
+    }
+
     private void assertTopic(String words) {
-        assertThat(String.join(" ", topic())).isEqualTo(words);
+        assertThat(String.join(" ", lines())).isEqualTo(words);
+    }
+
+    private void assertQuestion(String problem) {
+        List<String> before = topic();
+        assertThatThrownBy(() -> run(feed)).hasMessageContainingAll(problem, QUESTION, "id=COLUMNS", "id=none");
+        assertThat(topic()).isEqualTo(before);
     }
 
     @ParameterizedTest
@@ -45,229 +79,324 @@ class FeedTest extends DataFilesFixture {
             sorted again                | 1 2 3 / 3 x 1 2 / 1 2 4                 | 1 2 3 x 4
             sorted by another column    | 3 1 4 2 / 3 5 4 6 / 7 5 8 6             | 3 1 4 2 5 6 7 8
             a late row at the beginning | 1 2 3 / x 2 3 4                         | 1 2 3 x 4
-            identical lines             | 1 1 2 / 1 2 2 3                         | 1 1 2 2 3
             empty                       | 1 2 3 / / / 2 3 4                       | 1 2 3 4
             half-written                | 1 2 3 / 2 / 2 3 4                       | 1 2 3 4
             half-written, newest first  | 3 2 1 / 4 / 4 3 2 / 5 / 6 5 4 3         | 3 2 1 4 5 6
             put back                    | 1 2 3 / 2 3 4 / 1 2 3 / 3 4 5           | 1 2 3 4 5
             put back much later         | 1 / 2 / 3 / 4 / 5 / 6 / 7 / 1 / 7 8     | 1 2 3 4 5 6 7 8
+            an id that pandas has read  | 1 2 / 2.0,a 3                           | 1 2 3
             """)
-    void anOverwrittenFileDeliversItsNewRecords(String kind, String exports, String expected) throws IOException {
-        runAll(exports);
-        assertTopic(expected);
+    void eachEventArrivesOnceWhateverTheNamesOfTheFiles(String kind, String all, String expected) throws IOException {
+        for (boolean isRenamed : List.of(false, true)) {
+            hasNewNames = isRenamed;
+            feed = feed(isRenamed ? "a1*" : "a").as(CsvLines.of(null));
+            out.records.clear();
+            out.offsets.clear();
+            runAll(all);
+            assertTopic(expected);
 
-        reread(feed());
-        assertThat(topic()).as(kind).containsExactlyInAnyOrder(expected.split(" "));
+            reread(feed);
+            assertThat(lines().stream().map(line -> line.replace(".0", "")))
+                    .as(kind)
+                    .containsExactlyInAnyOrder(expected.split(" "));
+        }
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1,a 2,a 3,a 4,a       | 2,a 3,c 4,a 5,a | 1,a 2,a 3,a 4,a 5,a | 1,a 2,a 3,c 4,a 5,a
-            1,a 2,a 3,a           | 2,a 3,c 4,a     | 1,a 2,a 3,a 4,a     | 1,a 2,a 3,c 4,a
-            1,a 2,a 3,a           | 2,c 3,a 4,a     | 1,a 2,a 3,a 4,a     | 1,a 2,c 3,a 4,a
-            3,a 2,a 1,a           | 4,a 3,c 2,a     | 3,a 2,a 1,a 4,a     | 1,a 4,a 3,c 2,a
-            1,a 2,a / 2,a 3,a 4,a | 2,a 3,c 4,a     | 1,a 2,a 3,a 4,a     | 1,a 2,a 3,c 4,a
-            3,a 1,a 2,a           | 5,a 2,a 4,a 3,c | 3,a 1,a 2,a 5,a 4,a | 1,a 5,a 2,a 4,a 3,c
+            false | 1 2 3 4     | 2 3,c 4 5 | 1 2 3 4 5 | 1 2 3,c 4 5
+            false | 1 2 3       | 2 3,c 4   | 1 2 3 4   | 1 2 3,c 4
+            false | 1 2 3       | 2,c 3 4   | 1 2 3 4   | 1 2,c 3 4
+            false | 3 2 1       | 4 3,c 2   | 3 2 1 4   | 1 4 3,c 2
+            false | 1 2 / 2 3 4 | 2 3,c 4   | 1 2 3 4   | 1 2 3,c 4
+            false | 1 / 2 / 3   | 4 1,c     | 1 2 3 4   | 2 3 4 1,c
+            true  | 1 2 3       | 2 3,c 4   | 1 2 3 4   | 1 2 3,c 4
+            true  | 1 2 / 2 3   | 4 1,c     | 1 2 3 4   | 2 3 4 1,c
             """)
-    void anEditStopsTheSourceUntilItIsAnswered(String exports, String edited, String accepted, String reread)
-            throws IOException {
-        runAll(exports);
-        export(edited);
-        assertThat(review(feed()).edits()).singleElement().asString().contains("a was edited");
-        assertThatThrownBy(() -> run(feed())).hasMessageContainingAll("a was edited", "reread", "accept");
-        assertThat(out.values).isEmpty();
-
-        accept(feed());
-        runAll(edited);
-        assertTopic(accepted);
-        runAll(edited.substring(4) + " / " + edited);
-        assertTopic(accepted);
-
-        out.records.clear();
-        out.offsets.clear();
-        runAll(exports);
-        export(edited);
-        reread(feed());
-        assertTopic(reread);
-        assertNoFindings(feed());
-    }
-
-    @Test
-    void theMessageShowsTheLines() throws IOException {
-        runAll("1,a 2,a 3,a 4,a");
-        export("2,a 3,c 4,a 5,a");
-
-        assertThat(review(feed()).edits())
-                .containsExactly(path("a") + " was edited (gone: line 3 3,a; new: line 2 3,c)");
-    }
-
-    @Test
-    void keysTellACorrectionFromANewRecordBesideIt() throws IOException {
-        DataFiles feed = feed().as(CsvLines.of("id"));
-        export("id,n 1,a 2,a 3,a");
-        run(feed);
-        export("id,n 2,a 9,late 3,b 4,a");
+    void aCorrectionStopsTheSourceUntilItIsAnswered(
+            boolean isRenamed, String all, String corrected, String accepted, String reread) throws IOException {
+        hasNewNames = isRenamed;
+        runAll(all);
+        export(corrected);
+        assertThatThrownBy(() -> run(feed)).hasMessageContainingAll("corrects 1 event", "reread", "accept");
+        assertThat(review(feed).edits()).singleElement().asString().contains("corrects 1 event");
+        Map<String, String> stopped = Map.copyOf(out.offsets);
+        List<SourceRecord> records = List.copyOf(out.records);
 
         accept(feed);
-
         run(feed);
-        assertThat(out.keys).containsExactly("9", "4");
-    }
+        assertTopic(accepted);
+        if (!isRenamed) {
+            runAll(corrected.substring(corrected.indexOf(' ')) + " / " + corrected);
+            assertTopic(accepted);
+        }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            a rare value     | s,at,temp a,1,20 a,2,21 a,3,21                 | s,at,temp a,2,21 a,3,21 a,4,20                 | 4
-            several sensors  | at,id,temp 1,a,20 1,b,21 2,a,21                | at,id,temp 2,a,21 3,a,20                       | 4
-            a regular buyer  | by,id,town ann,1,x bob,2,y bob,3,y             | by,id,town bob,2,y bob,3,y ann,4,x             | 4
-            a common amount  | id,by,n 1,ann,5 2,ann,6                        | id,by,n 2,ann,6 3,ann,5                        | 3
-            ids that restart | id,at,n 1,mon,5 2,mon,6                        | id,at,n 1,tue,7 2,tue,8                        | 4
-            a stock list     | day,id,n 2027-02-01,a,5 2027-02-01,b,6         | day,id,n 2027-02-02,a,5 2027-02-02,b,6         | 4
-            a single record  | id,at,n a,mon,5                                | id,at,n a,tue,5                                | 2
-            """)
-    void similarRecordsWithoutACommonIdAreNoCorrections(String kind, String first, String second, int records)
-            throws IOException {
-        DataFiles feed = feed().as(CsvLines.of(first.substring(0, first.indexOf(','))));
-        export(first);
-        run(feed);
-        export(second);
-
-        run(feed);
-
-        assertThat(topic()).as(kind).hasSize(records);
+        out.records.retainAll(records);
+        out.offsets.clear();
+        out.offsets.putAll(stopped);
+        reread(feed);
+        assertTopic(reread);
+        assertNoFindings(feed);
+        runAll(corrected + " 9");
+        assertTopic(reread + " 9");
     }
 
     @Test
-    void aTimeIdentifiesARecordIfNoColumnIsUnique() throws IOException {
-        runAll("2027-02-01,a,5 2027-02-01,b,5 2027-02-02,a,5");
-        export("2027-02-02,a,6 2027-02-03,a,5");
+    void aCorrectionMayChangeAllOtherFields() throws IOException {
+        header = "ID,shop,count,cents";
+        runAll("o1,s1,1,500 o2,s1,2,1000");
+        export("o1,s1,1,500 o2,s2,3,1500");
 
-        reread(feed());
-
-        assertTopic("2027-02-01,a,5 2027-02-01,b,5 2027-02-02,a,6 2027-02-03,a,5");
+        assertThat(review(feed).edits())
+                .containsExactly(
+                        path("a")
+                                + " corrects 1 event (line 3 changes shop from s1 to s2, count from 2 to 3, cents from 1000 to 1500)");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anotherFormatOfTimesIsAnEdit(boolean isAccepted) throws IOException {
-        DataFiles feed = feed().as(CsvLines.of("sku"));
-        export("id,sku,at,n 1,p,2027-02-01T10:00:00Z,1 2,p,2027-02-02T10:00:00Z,1 3,p,2027-02-03T10:00:00Z,1");
+    @Test
+    void aColumnThatDiffersInEachExportCanBeIgnored() throws IOException {
+        header = "id,exported_at";
+        runAll("1,mon 2,mon");
+        export("1,tue 2,tue 3,tue");
+        assertThatThrownBy(() -> run(feed)).hasMessageContainingAll("exported_at from mon to tue", "name it in ignore");
+
+        feed = feed.ignoring("exportedAt");
+
         run(feed);
-        export(
-                "id,sku,at,n 2,p,2027-02-02T10:00:00.000Z,1 3,p,2027-02-03T10:00:00.000Z,1 4,p,2027-02-04T10:00:00.000Z,1");
-        assertThatThrownBy(() -> run(feed)).hasMessageContainingAll("was edited", "02T10:00:00Z", "02T10:00:00.000Z");
+        assertTopic("1,mon 2,mon 3,tue");
+    }
 
-        if (isAccepted) {
-            accept(feed);
-            run(feed);
-        } else {
-            reread(feed);
-        }
+    @Test
+    void theOrderOfColumnsTheirSpellingEmptyOnesAndTheNameOfTheFileDoNotCount() throws IOException {
+        feed = feed.withFileNameField("file");
+        hasNewNames = true;
+        header = "id,unit_price";
+        runAll("1,5 2,6");
+        header = "Unit Price,note,Id";
 
-        assertThat(topic()).hasSize(4).filteredOn(row -> row.contains(".000Z")).hasSize(isAccepted ? 1 : 3);
+        runAll("6,,2 7,new,3");
+
+        assertThat(topic()).hasSize(3);
+    }
+
+    @Test
+    void theFirstNewLineOfAFileIsMarkedAsItsFirstRow() throws IOException {
+        runAll("1 2 / 2 3 4");
+
+        assertThat(out.records.stream().map(record -> LineHeader.isFirstRow(LineHeader.find(record.headers()))))
+                .containsExactly(true, false, true, false);
     }
 
     @Test
     void aNewColumnDoesNotDeliverTheOldLinesAgain() throws IOException {
-        DataFiles feed = feed().as(CsvLines.of("id"));
-        export("id 1 2 3");
-        run(feed);
-        export("id,n 2,a 3,a 4,a");
-        assertThatThrownBy(() -> run(feed)).hasMessageContaining("has other columns");
+        runAll("1 2 3");
+        header = "id,n,more";
+        export("2,a,x 3,a,x 4,a,x");
+        assertThatThrownBy(() -> run(feed)).hasMessageContaining("more from nothing to x");
 
         accept(feed);
 
+        runAll("2,a,x 3,a,x 4,a,x / 3,a,x 4,a,x 5,a,x");
+        assertTopic("1 2 3 4,a,x 5,a,x");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | item,cents |      | tea,3 cup,9 | jam,4 tea,3 | was overwritten, and its lines have no ids
+            false | item,cents |      | tea,3 cup,9 | jam,4       | was overwritten, and its lines have no ids
+            true  | item,cents |      | tea,3 cup,9 | jam,4 tea,3 | line 3 equals a line of an earlier file
+            true  | no,cents   | no   | o1,3 o2,9   | o3,4 o2,8   | line 3 has the key of a line of an earlier file
+            true  | id,item    |      | 1,tea 1,cup | 2,tea 1,cup | line 3 equals a line of an earlier file
+            false | id,item    |      | 1,tea 2,cup | 3,tea 3,cup | line 3 has the id of an earlier line of this file
+            true  | id,item    |      | 1,tea 2,cup | 2,cup ,jam  | line 3 has no id, although earlier lines have one
+            """)
+    void linesWithoutIdsRaiseAQuestion(
+            boolean isRenamed, String names, String key, String first, String second, String problem)
+            throws IOException {
+        hasNewNames = isRenamed;
+        header = names;
+        feed = feed.as(CsvLines.of(key));
+        runAll(first);
+        export(second);
+        assertQuestion(problem);
+        assertQuestion(problem);
+
+        feed = feed.withoutIds();
+
         run(feed);
-        assertThat(out.keys).containsExactly("4");
-        export("id,n 3,a 4,a 5,a");
-        run(feed);
-        assertThat(out.keys).containsExactly("5");
+        assertThat(topic()).hasSize(2 + second.split(" ").length);
+    }
+
+    @Test
+    void aKeyThatRepeatsIsNoReasonToAsk() throws IOException {
+        hasNewNames = true;
+        header = "shop,cents";
+        feed = feed.as(CsvLines.of("shop"));
+
+        runAll("s1,1 s2,2 / s1,3 s1,4 / s2,5");
+
+        assertThat(topic()).hasSize(5);
+    }
+
+    @Test
+    void aFileThatOnlyGrowsMayRepeatAnything() throws IOException {
+        runAll("1 2 / 1 2 1 / 1 2 1 1,b");
+        reread(feed);
+
+        assertTopic("1 2 1 1,b");
+    }
+
+    @Test
+    void nothingIsSkippedInAFileWhoseIdsBeginAgain() throws IOException {
+        hasNewNames = true;
+        runAll("1,tea 2,cup");
+        export("1,tea 2,jam");
+        assertThatThrownBy(() -> run(feed)).hasMessageContaining("corrects 1 event");
+
+        run(feed.withoutIds());
+
+        assertTopic("1,tea 2,cup 1,tea 2,jam");
+    }
+
+    @Test
+    void aDeclaredIdMayHaveSeveralColumnsAndCountsWithinAFile() throws IOException {
+        header = "day,till,cents";
+        feed = feed.identifiedBy("day", "till");
+
+        runAll("mon,1,5 mon,2,5 mon,1,5 / mon,2,5 tue,1,5 ,1,5");
+
+        assertTopic("mon,1,5 mon,2,5 tue,1,5");
+        assertThat(out.rejected).singleElement().asString().contains("line 4: lacks a value of id=day,till");
+    }
+
+    @Test
+    void theWholeLineCanBeTheId() throws IOException {
+        feed = feed("*").identifiedBy("*");
+        for (String text : List.of("1\n2\n", "2\n3\n")) {
+            writeGzip("a.gz", text);
+            run(feed);
+        }
+
+        assertTopic("1 2 3");
+    }
+
+    @Test
+    void readersThatRecognizeRepeatsGetAllNewFiles() throws IOException {
+        hasNewNames = true;
+        for (String words : List.of("1 2", "2,b 3")) {
+            export(words);
+            run(TestSource.of(feed).withRepeats(Repeats.ARE_RECOGNIZED));
+        }
+
+        assertTopic("1 2 2,b 3");
+    }
+
+    @Test
+    void aFileWithoutIdsThatIsPutBackNeedsNoAnswer() throws IOException {
+        header = "item,cents";
+        runAll("tea,3 cup,9 /");
+        export("tea,4 cup,9");
+        assertQuestion("was overwritten");
+
+        runAll("tea,3 cup,9 tea,3");
+
+        assertTopic("tea,3 cup,9 tea,3");
+    }
+
+    @Test
+    void aFileWithoutIdsIsReplacedAsAWholeIfTheUserAllowsIt() throws IOException {
+        header = "item,cents";
+        runAll("tea,3 cup,9");
+        export("tea,4 cup,9");
+        assertThat(review(feed).obstacles()).singleElement().asString().contains("all records that it held");
+
+        reread(feed);
+
+        assertTopic("tea,4 cup,9");
+    }
+
+    @Test
+    void filesAreNotReadAgainWithoutTheIdsThatTheyNeed() throws IOException {
+        runAll("1 2 / 2 3");
+        export("2 3 4 4,b");
+
+        assertThatThrownBy(() -> reread(feed)).hasMessageContainingAll("two lines with the same id", QUESTION);
     }
 
     @Test
     void aLineThatIsGoneStaysWhenTheFileIsReadAgain() throws IOException {
         runAll("1 2 3 4 / 2 4");
-        assertTopic("1 2 3 4");
 
-        reread(feed());
+        reread(feed);
 
         assertTopic("1 3 2 4");
     }
 
     @Test
     void anArchivedFileKeepsItsRecordsAndIsRecognizedIfItReturns() throws IOException {
-        write("old", "0\n");
+        write("old", "id,n\n0,a\n");
         runAll("1 2");
         Files.delete(path("old"));
-        assertNoFindings(feed());
+        assertNoFindings(feed);
 
-        reread(feed());
-        write("returned", "0\n");
-        run(feed());
+        reread(feed);
+        write("returned", "id,n\n0,a\n");
+        run(feed);
 
         assertTopic("0 1 2");
     }
 
     @Test
     void aBadLineIsReportedOnce() throws IOException {
-        DataFiles feed = feed().as(CsvLines.of("id"));
-        for (String words : List.of("id,n 1,a bad 2,a", "id,n bad 2,a worse 3,a", "id,n worse 3,a 4,a")) {
-            export(words);
-            run(feed);
-        }
+        runAll("1 bad 2 / bad 2 worse 3 / worse 3 4");
 
-        assertThat(topic()).hasSize(4);
+        assertTopic("1 2 3 4");
         assertThat(out.rejected).hasSize(2);
     }
 
     @Test
-    void aCompressedExportRolls() throws IOException {
-        writeGzip("a.gz", "1\n2\n");
-        run(feed());
-        writeGzip("a.gz", "2\n3\n");
-
-        assertThat(run(feed())).containsExactly("3");
-    }
-
-    @Test
-    void recordsThatHaveExpiredAreNotDeliveredAgain() throws IOException {
-        runAll("3 2 1");
-        out.records.subList(1, 3).clear();
+    void recordsThatHaveExpiredAreNotDeliveredAgainUnasked() throws IOException {
+        runAll("2 1 / 3 2 1");
+        out.records.subList(0, 2).clear();
         export("4 3 2 1");
-        assertThatThrownBy(() -> run(feed())).hasMessageContaining("the topic no longer has 2 of the records");
+        assertThatThrownBy(() -> run(feed)).hasMessageContaining("the topic no longer has 2 of the records");
 
-        accept(feed());
+        export("4 3");
+        accept(feed);
 
-        runAll("4 3 2 1 / 5 4 3 2 1");
+        runAll("4 3 / 5 4 3");
         assertTopic("3 4 5");
     }
 
     @Test
     void aMirrorCanBecomeAFeedButNotTheReverse() throws IOException {
+        DataFiles mirror = files("*").as(CsvLines.of(null));
         export("1 2");
-        run(files("*"));
+        run(mirror);
         runAll("2 3");
         assertTopic("1 2 3");
 
-        assertThat(review(files("*")).edits()).singleElement().asString().contains("is now a mirror");
-        accept(files("*"));
-        assertNoFindings(files("*"));
+        assertThat(review(mirror).edits()).singleElement().asString().contains("is now a mirror");
+        accept(mirror);
+        assertNoFindings(mirror);
     }
 
     @Test
     void aServiceFollowsAnOverwrittenFileAndPausesAtACorrection() throws IOException {
-        export("1,a 2,a 3,a");
-        try (Source source = TestSource.of(feed()).open(out)) {
+        export("1 2 3");
+        try (Source source = TestSource.of(feed).open(out)) {
             follow(source, 400);
-            export("2,a");
+            export("2");
             assertThat(follow(source, 60_000)).isEmpty();
             append("a", "3,a\n4,a\n");
-            assertThat(follow(source, 400)).containsExactly("4,a");
+            follow(source, 400);
             append("a", "5,a\n");
-            assertThat(follow(source, 400)).containsExactly("5,a");
-            export("3,a 4,c 5,a 6,a");
-            assertThat(follow(source, 4000)).isEmpty();
+            follow(source, 400);
+            assertTopic("1 2 3 4 5");
+            export("3 4,c 5 6");
 
-            assertThatThrownBy(() -> follow(source, 60_000)).hasMessageContaining("was edited");
+            assertThatThrownBy(() -> follow(source, 60_000)).hasMessageContaining("corrects 1 event");
+            assertTopic("1 2 3 4 5");
         }
     }
 }

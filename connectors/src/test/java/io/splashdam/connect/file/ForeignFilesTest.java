@@ -107,7 +107,7 @@ class ForeignFilesTest extends DataFilesFixture {
 
     @Test
     void aFeedDeliversTheSameContentInAnotherPartitionButNotUnderAnotherName() throws IOException {
-        DataFiles files = feed("**").as(CSV).withFileNameField("file");
+        DataFiles files = feed("**").as(CSV).withFileNameField("file").identifiedBy("day", "id");
         write("day=1/a", "id\n1\n");
         run(files);
         move("day=1/a", "day=1/b");
@@ -144,7 +144,7 @@ class ForeignFilesTest extends DataFilesFixture {
 
         run(feed("a.csv").as(CsvLines.of("itemNo")));
         assertThat(out.keys).containsExactly("17", "18", "1.0", "1.10", "017.0");
-        run(feed("a.json").as(new JsonLines("itemNo")));
+        run(feed("a.json").as(new JsonLines("itemNo")).withoutIds());
         assertThat(out.keys).containsExactly("17", "17000000", "1.0");
         assertThat(out.rejected).singleElement().asString().contains("fits ItemNo and item_no");
     }
@@ -166,7 +166,7 @@ class ForeignFilesTest extends DataFilesFixture {
     @Test
     void anOverwrittenFeedDeliversItsLastLineOnce() throws IOException {
         write("a", "one\ntwo");
-        try (Polled source = TestSource.of(feed("a")).open(out)) {
+        try (Polled source = TestSource.of(feed("a").identifiedBy("*")).open(out)) {
             for (String next : List.of("two\nthree", "four\nthree", "four\nthree")) {
                 for (int i = 0; i < 10; i++) {
                     follow(source, 2000);

@@ -41,7 +41,7 @@ class FormerOffsetsTest extends DataFilesFixture {
 
         write("in/a.txt", "2\n3\n4\n");
 
-        assertThat(run(feed("in"))).containsExactly("4");
+        assertThat(run(feed("in").identifiedBy("*"))).containsExactly("4");
     }
 
     @Test
@@ -52,7 +52,7 @@ class FormerOffsetsTest extends DataFilesFixture {
 
         write("in/a.txt", "2\n3\n4\n");
 
-        assertThatThrownBy(() -> run(feed("in"))).hasMessageContaining("cannot be compared");
+        assertThatThrownBy(() -> run(feed("in").identifiedBy("*"))).hasMessageContaining("no longer has");
     }
 
     @Test
@@ -63,7 +63,7 @@ class FormerOffsetsTest extends DataFilesFixture {
 
         write("in/south/a.txt", "8\n9\n10\n");
 
-        assertThatThrownBy(() -> run(feed("in/*/a.txt"))).hasMessageContaining("cannot be compared");
+        assertThatThrownBy(() -> run(feed("in/*/a.txt").identifiedBy("*"))).hasMessageContaining("no longer has");
     }
 
     /** Gives the topic records without marks, and the source a position without a reading. */
@@ -84,7 +84,8 @@ class FormerOffsetsTest extends DataFilesFixture {
     }
 
     private void migrate(DataFiles files, boolean hasWholeHistory) throws IOException {
-        var former = new SourceConnector.Context("NAME", Map.copyOf(out.offsets), true, false, out, () -> {});
+        var former = new SourceConnector.Context(
+                "NAME", Map.copyOf(out.offsets), true, false, SourceConnector.Repeats.COUNT, out, () -> {});
         Migrated migrated =
                 new FormerOffsets().migrate(files, former, hasWholeHistory).orElseThrow();
         out.offsets.clear();

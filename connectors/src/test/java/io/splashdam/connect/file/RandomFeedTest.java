@@ -11,6 +11,8 @@ import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.IndexDirectory;
+import io.splashdam.pipeline.internal.index.IndexedHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +23,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Writes a nightly export with random mishaps, kills the source between its commits, and expects each record exactly once.
+ * Writes a nightly export, under one name or under new ones, with random mishaps, kills the source between its commits, and expects each record exactly once.
  * {@code -Dfeed.seed=N} repeats a run.
  */
 class RandomFeedTest {
@@ -62,7 +66,9 @@ class RandomFeedTest {
     }
 
     private static final class Nights {
-        private final Path file;
+        private final Path folder;
+        private final boolean hasNewNames;
+        private final IndexDirectory index;
         private final Style style;
         private final Random random;
         private final String name;
@@ -77,11 +83,20 @@ class RandomFeedTest {
         private final List<SourceRecord> topic = new ArrayList<>();
         private Map<String, String> offsets = Map.of();
 
-        /** The day on which the oldest record that the source has read from the topic was written. */
-        private long oldestReadDay;
+        private Path file;
+        private int fileCount;
 
-        Nights(Path file, Style style, long seed) {
-            this.file = file;
+        /** False if the index of the source may be missing, so that it has to read the topic. */
+        private boolean hasIndex;
+
+        /** True while the source reads the topic to describe a correction. */
+        private boolean isCorrected;
+
+        Nights(Path directory, Style style, long seed) throws IOException {
+            this.folder = Files.createDirectories(directory.resolve("in"));
+            this.file = folder.resolve("export");
+            this.hasNewNames = seed % 3 == 0;
+            this.index = new IndexDirectory(directory.resolve("index"));
             this.style = style;
             this.random = new Random(seed * 7919);
             this.name = style + " -Dfeed.seed=" + seed;
@@ -89,24 +104,35 @@ class RandomFeedTest {
         }
 
         private TestSource feed() {
-            return TestSource.of(DataFiles.feed(file)
+            return TestSource.of(DataFiles.feed(folder)
                             .as(new JsonLines(hasKey ? "id" : null))
                             .withClock(() -> Instant.ofEpochMilli(days.size() * DAY_MS)))
-                    .withHistory(this::readTopic)
+                    .withHistory(new Topic())
                     .once();
         }
 
-        private void readTopic(long fromMs, Predicate<SourceRecord> receiver) {
-            oldestReadDay = Math.min(oldestReadDay, fromMs / DAY_MS);
-            topic.stream()
-                    .filter(record -> record.timestampMs() >= fromMs)
-                    .takeWhile(receiver)
-                    .forEach(any -> {});
+        private final class Topic implements IndexedHistory {
+            @Override
+            public void read(long fromMs, Predicate<SourceRecord> receiver) {
+                assertThat(hasIndex && !isCorrected)
+                        .as(name + " reads its topic in night " + days.size())
+                        .isFalse();
+                topic.stream().takeWhile(receiver).forEach(any -> {});
+            }
+
+            @Override
+            public IndexDirectory directory() {
+                return index;
+            }
+
+            @Override
+            public String beginning() {
+                return "";
+            }
         }
 
         void next() throws IOException {
             days.add(new ArrayList<>());
-            oldestReadDay = days.size();
             for (int i = 3 + random.nextInt(4); i > 0; i--) {
                 days.getLast().add(newLine());
             }
@@ -118,11 +144,16 @@ class RandomFeedTest {
             }
             int corrected = mishap == 1 && overlaps ? yesterday.get(1) : -1;
             lines.computeIfPresent(corrected, (id, line) -> line.replace("}", ",\"corrected\":1}"));
+            if (corrected >= 0) {
+                // An old export that is put back would take the correction back.
+                exports.removeIf(earlier -> earlier.contains(expected.get(corrected)));
+                answerCorrection();
+            }
             List<String> export = export();
             switch (mishap) {
                 case 2 -> writeAndRun(List.of());
                 case 3 -> writeAndRun(export.subList(0, random.nextInt(export.size())));
-                case 4 -> writeAndRun(exports.get(random.nextInt(exports.size())));
+                case 4 -> writeAndRun(exports.isEmpty() ? List.of() : exports.get(random.nextInt(exports.size())));
                 case 5 -> {
                     Files.delete(file);
                     run();
@@ -130,16 +161,11 @@ class RandomFeedTest {
                 default -> {}
             }
             write(export);
-            if (corrected >= 0) {
-                answerEdit(corrected);
-            }
             run();
             if (mishap == 6) {
-                reread(export);
+                reread();
                 run();
             }
-            // An export is not known by itself if the next one has only appended lines to it.
-            exports.removeIf(earlier -> Collections.indexOfSubList(export, earlier) == 0);
             exports.add(export);
             assertThat(topic.stream()
                             .map(record -> new String(record.value(), UTF_8))
@@ -147,9 +173,6 @@ class RandomFeedTest {
                             .toList())
                     .as(name + ", night " + days.size())
                     .isEqualTo(expected.values().stream().sorted().toList());
-            if (style != Style.ALL_SHUFFLED) {
-                assertThat(days.size() - oldestReadDay).as(name).isLessThan(12);
-            }
         }
 
         private int newLine() {
@@ -172,25 +195,37 @@ class RandomFeedTest {
             return export;
         }
 
-        private void answerEdit(int corrected) throws IOException {
+        private void answerCorrection() throws IOException {
+            isCorrected = true;
+            write(export());
+            assertThatThrownBy(this::runUntilEnd).as(name).hasMessageContaining("corrects 1 event");
             assertThat(TestSource.of(feed()).review(offsets).edits())
                     .as(name)
                     .singleElement()
                     .asString()
-                    .contains(expected.get(corrected), lines.get(corrected));
-            assertThatThrownBy(this::runUntilEnd).as(name).hasMessageContaining("was edited");
+                    .contains("corrected from nothing to 1");
             if (random.nextBoolean()) {
                 offsets = TestSource.of(feed()).accept(offsets);
             } else {
-                reread(export());
+                reread();
             }
+            isCorrected = false;
+            run();
         }
 
-        private void reread(List<String> export) throws IOException {
+        private void reread() throws IOException {
+            hasIndex = false;
             InputReview review = TestSource.of(feed()).review(offsets);
             topic.removeIf(review.isReplaced());
             offsets = review.offsets();
-            expected.replaceAll((id, line) -> export.contains(lines.get(id)) ? lines.get(id) : line);
+            try (Stream<Path> files = Files.list(folder)) {
+                for (Path present : files.sorted().toList()) {
+                    Files.readAllLines(present)
+                            .forEach(line -> expected.put(Integer.valueOf(line.split("\\D+", -1)[1]), line));
+                }
+            }
+            // The corrections that were accepted before would be a question again.
+            exports.removeIf(earlier -> !Set.copyOf(expected.values()).containsAll(earlier));
         }
 
         private void writeAndRun(List<String> export) throws IOException {
@@ -203,6 +238,10 @@ class RandomFeedTest {
         }
 
         private void write(List<String> export) throws IOException {
+            if (hasNewNames) {
+                Files.deleteIfExists(folder.resolve("export-" + (1000 + fileCount - 3)));
+                file = folder.resolve("export-" + (1000 + ++fileCount));
+            }
             Files.deleteIfExists(file);
             Files.write(file, export);
         }
@@ -222,18 +261,21 @@ class RandomFeedTest {
 
         /** Returns true if the source has reached its end, and false if it was killed. */
         private boolean runUntilKilled() throws IOException {
+            boolean mayKeepIndex = !offsets.containsKey("event-reread");
             try (Polled source = TestSource.of(feed()).open(offsets)) {
                 while (!source.isExhausted()) {
                     CollectingOutput output = new CollectingOutput();
                     output.offsets.putAll(offsets);
                     source.poll(output, 1 + random.nextInt(1000));
                     if (random.nextInt(6) == 0) {
+                        hasIndex = false;
                         return false;
                     }
                     offsets = Map.copyOf(output.offsets);
                     output.records.forEach(record -> topic.add(
                             new SourceRecord(0, days.size() * DAY_MS, record.key(), record.value(), record.headers())));
                     source.onCommitted();
+                    hasIndex |= offsets.containsKey("event-version") && !output.records.isEmpty() && mayKeepIndex;
                 }
             }
             return true;

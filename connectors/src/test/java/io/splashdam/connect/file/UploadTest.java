@@ -45,6 +45,7 @@ class UploadTest {
 
     private DataFiles files() {
         return DataFiles.feed(directory)
+                .withoutIds()
                 .movingTo(directory.resolve("done"))
                 .as(new WholeFiles())
                 .withSettleMs(SETTLE_MS)

@@ -112,7 +112,7 @@ class WindowsFilesTest {
     void aFeedReadsTheNextFileWithTheSameNameAndContent() throws IOException {
         for (int i = 0; i < 3; i++) {
             Path inbox = write("in\\a.txt", "A").getParent();
-            DataFiles feed = DataFiles.feed(inbox).movingTo(windows.getPath("done"));
+            DataFiles feed = DataFiles.feed(inbox).withoutIds().movingTo(windows.getPath("done"));
             try (Source source = TestSource.of(feed).once().open(out)) {
                 while (source.poll(out, 1 << 20)) {
                     source.onCommitted();

@@ -105,8 +105,10 @@ class HttpSourceProcessesIT {
                 second.serve();
 
                 for (Hook hook : List.of(one, two, one, two)) {
-                    assertThat(hook.post("{\"id\":" + numbers.incrementAndGet() + "}"))
-                            .startsWith("200 ");
+                    String body = "{\"id\":" + numbers.incrementAndGet() + "}";
+                    assertThat(hook.post(body, "Idempotency-Key", body)).isEqualTo("200 {\"records\":1}");
+                    assertThat((hook.equals(one) ? two : one).post(body, "Idempotency-Key", body))
+                            .contains("repeated");
                 }
             }
             await().atMost(Duration.ofMinutes(1))

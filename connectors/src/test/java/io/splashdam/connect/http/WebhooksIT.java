@@ -166,6 +166,51 @@ class WebhooksIT {
     }
 
     @Test
+    void aRetriedWebhookIsWrittenOnceAlsoAfterARestart() throws Exception {
+        String secret = "secret=whsec_" + Base64.getEncoder().encodeToString(SECRET.getBytes(UTF_8));
+        List<String> responses = new ArrayList<>();
+        for (List<String> ids : List.of(List.of("msg_1", "msg_1", "msg_2"), List.of("msg_1", "msg_3"))) {
+            try (var _ = serve("signature=standard", secret)) {
+                for (String id : ids) {
+                    String now = String.valueOf(Instant.now().getEpochSecond() + responses.size());
+                    String signature =
+                            Base64.getEncoder().encodeToString(hmac((id + "." + now + ".[1,2]").getBytes(UTF_8)));
+                    responses.add(hook.post(
+                            "[1,2]",
+                            "webhook-id",
+                            id,
+                            "webhook-timestamp",
+                            now,
+                            "webhook-signature",
+                            "v1," + signature));
+                }
+            }
+        }
+
+        String written = "200 {\"records\":2}";
+        String repeated = "200 {\"records\":2,\"repeated\":true}";
+        assertThat(responses).containsExactly(written, repeated, written, repeated, written);
+        assertThat(Hook.records(log)).hasSize(6);
+    }
+
+    @Test
+    void theIdOfAClientCountsTogetherWithItsBody() throws Exception {
+        try (var _ = serve()) {
+            for (int attempt = 0; attempt < 2; attempt++) {
+                hook.post("1", "Idempotency-Key", "a");
+                hook.post("2", "Idempotency-Key", "a");
+                hook.post("3", "ce-source", "shop", "ce-id", "a");
+                hook.post("3", "ce-source", "bank", "ce-id", "a");
+                hook.post("4", "Content-Type", "application/cloudevents+json");
+                hook.post("5");
+            }
+
+            assertThat(Hook.records(log).stream().map(record -> record.replace("null ", "")))
+                    .containsExactly("1", "2", "3", "3", "4", "5", "5");
+        }
+    }
+
+    @Test
     void cloudEventsHaveTheirAttributesInHeadersOrInTheBody() throws Exception {
         try (var _ = serve("key=subject", "header.ce-subject=subject", "header.ce-type=type")) {
             assertThat(hook.post("{\"type\":7}", "Ce-Type", "paid", "Ce-Subject", "1+1%20%E2%82%AC"))

@@ -51,6 +51,10 @@ final class Origins {
     boolean hasCorrection;
 
     private final SplittableRandom random;
+
+    /** Has a sequence of its own, so that the other choices of a seed do not depend on it. */
+    private final SplittableRandom exports;
+
     private final ShopFiles input;
     private final Ledger ledger;
     private final Splashdam splashdam;
@@ -70,8 +74,15 @@ final class Origins {
     /** The sizes of the deliveries in the rolling export, oldest first. */
     private final Deque<Integer> rollingDays = new ArrayDeque<>();
 
-    Origins(SplittableRandom random, ShopFiles input, Ledger ledger, Splashdam splashdam, List<String> diary) {
+    Origins(
+            long seed,
+            SplittableRandom random,
+            ShopFiles input,
+            Ledger ledger,
+            Splashdam splashdam,
+            List<String> diary) {
         this.random = random;
+        this.exports = new SplittableRandom(~seed);
         this.input = input;
         this.ledger = ledger;
         this.splashdam = splashdam;
@@ -90,7 +101,8 @@ final class Origins {
             case FEED -> DataFiles.feed(file).as(CsvLines.of("id"));
             case DATABASE -> JdbcTableSource.of(Database.at(url()), "shops");
         };
-        DataFiles events = isMirror ? DataFiles.mirror(orders) : DataFiles.feed(orders);
+        DataFiles events =
+                isMirror ? DataFiles.mirror(orders) : DataFiles.feed(orders).ignoring("exported_at");
         return shop.pipeline(input.directory, rows, events.as(CsvLines.of("shop")));
     }
 
@@ -163,6 +175,9 @@ final class Origins {
             produce();
         }
         boolean hasEdit = random.nextInt(4) == 0 && moveOrArchive();
+        if (!isMirror) {
+            varyExports();
+        }
         switch (random.nextInt(6)) {
             case 0 -> addOrders(newFile());
             case 1 ->
@@ -184,6 +199,22 @@ final class Origins {
             hasEdit = true;
         }
         return hasEdit;
+    }
+
+    /** Lets a feed get other columns, or a new file that repeats some lines of another one. */
+    private void varyExports() throws IOException {
+        if (exports.nextInt(4) == 0) {
+            input.exportedAt = exports.nextBoolean() ? "" : "night" + night;
+            diary.add("exported at: " + input.exportedAt);
+        }
+        if (exports.nextInt(3) == 0) {
+            List<String> names = List.copyOf(input.files.keySet());
+            String name = names.get(exports.nextInt(names.size()));
+            List<Line> lines = input.files.get(name);
+            diary.add("overlap with " + name);
+            input.files.put("overlap" + night, new ArrayList<>(lines.subList(lines.size() / 2, lines.size())));
+            input.write("overlap" + night);
+        }
     }
 
     private String newFile() {
@@ -265,7 +296,7 @@ final class Origins {
         return isMirror;
     }
 
-    /** Corrects a line that has been read. In a feed, it stands between two others, so that it cannot be taken for a new one. */
+    /** Corrects a line that has been read. */
     private boolean correct() throws IOException, SQLException {
         String file = pick(List.copyOf(input.files.keySet()));
         List<Line> lines = input.files.get(file);

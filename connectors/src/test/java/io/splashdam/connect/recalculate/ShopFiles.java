@@ -35,6 +35,9 @@ final class ShopFiles {
     /** The orders that count although no file has them. */
     final List<Line> deleted = new ArrayList<>();
 
+    /** Unless this is empty, files are written with it in a further column, and with their columns in another order. */
+    String exportedAt = "";
+
     private int nextId = 1000;
 
     record Line(String id, String shop, Instant placed, String cents) {
@@ -78,15 +81,22 @@ final class ShopFiles {
     }
 
     void correct(String file, int index, Object cents) throws IOException {
-        files.get(file).set(index, files.get(file).get(index).withCents(cents));
-        write(file);
+        Line wrong = files.get(file).get(index);
+        for (Map.Entry<String, List<Line>> each : files.entrySet()) {
+            if (Collections.replaceAll(each.getValue(), wrong, wrong.withCents(cents))) {
+                write(each.getKey());
+            }
+        }
     }
 
     void write(String file) throws IOException {
-        Stream<String> lines = files.get(file).stream().map(Line::toString);
-        Files.write(
-                path(file),
-                Stream.concat(Stream.of("id,shop,placed,cents"), lines).toList());
+        Stream<String> lines = files.get(file).stream()
+                .map(line -> exportedAt.isEmpty()
+                        ? line.toString()
+                        : String.join(
+                                ",", exportedAt, line.cents(), line.placed().toString(), line.shop(), line.id()));
+        String header = exportedAt.isEmpty() ? "id,shop,placed,cents" : "exported_at,cents,placed,shop,id";
+        Files.write(path(file), Stream.concat(Stream.of(header), lines).toList());
     }
 
     void rename(String file, String other) throws IOException {

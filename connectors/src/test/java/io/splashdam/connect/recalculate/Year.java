@@ -66,7 +66,7 @@ final class Year implements AutoCloseable {
     Year(long seed, Path directory, Map<String, Integer> outcomes) throws IOException, SQLException {
         this.random = new SplittableRandom(seed);
         this.input = new ShopFiles(directory);
-        this.origins = new Origins(random, input, ledger, splashdam, diary);
+        this.origins = new Origins(seed, random, input, ledger, splashdam, diary);
         this.outcomes = outcomes;
         this.isOnChange = random.nextInt(3) > 0;
         this.hasAlerts = random.nextBoolean();

@@ -434,7 +434,7 @@ class ConnectRunnerIT {
                 "in",
                 "lines",
                 quiet,
-                false,
+                io.splashdam.pipeline.internal.task.SourceTopic.UNKNOWN,
                 Embedded.on(splashdam).unwrap(LogClient.class),
                 settings("poll.interval.ms", "1"),
                 () -> Instant.now().plus(Duration.ofHours(hours.get())),

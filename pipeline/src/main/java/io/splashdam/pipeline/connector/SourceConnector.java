@@ -39,6 +39,16 @@ public interface SourceConnector extends Connector {
         CONSUMES_ORIGIN
     }
 
+    /** Says what the readers of a topic do with a record that repeats an earlier one, or is a later version of it. */
+    enum Repeats {
+        /** It counts again, or the readers are unknown. */
+        COUNT,
+        /** The readers decide by its id or its time, as {@code deduplicate} and versioned tables do. */
+        ARE_RECOGNIZED,
+        /** It replaces the row of the earlier record, as in a table or in a sink that upserts. */
+        REPLACE
+    }
+
     /**
      * Holds the parameters for opening a source. Most sources need only the offsets.
      *
@@ -48,6 +58,7 @@ public interface SourceConnector extends Connector {
      * @param isOnce true if the source is closed when it has no backlog, as in a run. It should not wait for input to settle
      * @param isTable true if the pipeline reads the topic only as a table without event times. The source may then pass on an edit
      *     of its input as new, changed and deleted rows
+     * @param repeats what the readers of the topic do with a repeated record
      * @param history reads the topic to which the source writes
      * @param wakeUp makes the next poll happen before {@code poll.interval.ms} has passed. Any thread may run it when there is new input
      */
@@ -56,11 +67,12 @@ public interface SourceConnector extends Connector {
             Map<String, String> offsets,
             boolean isOnce,
             boolean isTable,
+            Repeats repeats,
             SourceHistory history,
             Runnable wakeUp) {
         /** Returns the parameters for reading an input once and outside a pipeline, as in a test. */
         public static Context once(String name, Map<String, String> offsets) {
-            return new Context(name, offsets, true, false, (fromMs, receiver) -> {}, () -> {});
+            return new Context(name, offsets, true, false, Repeats.COUNT, (fromMs, receiver) -> {}, () -> {});
         }
     }
 }

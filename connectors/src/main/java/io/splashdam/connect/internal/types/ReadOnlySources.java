@@ -32,7 +32,7 @@ final class ReadOnlySources {
     }
 
     static SourceConnector ofSample(@Nullable SourceConnector original, Path file, @Nullable String keyField) {
-        DataFiles files = like(original, DataFiles.feed(file));
+        DataFiles files = like(original, DataFiles.feed(file).withoutIds());
         return keyField == null ? files : files.as(withKey(files.format(), keyField));
     }
 

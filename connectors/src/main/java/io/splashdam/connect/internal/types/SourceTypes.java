@@ -69,13 +69,31 @@ final class SourceTypes {
                 !(format instanceof TextLines || format instanceof WholeFiles),
                 "filename.field",
                 "format=json, csv or parquet");
-        return (folder == null ? byDefault : byDefault.movingTo(folder))
+        DataFiles files = withOrder(withIds(byDefault, connectorProperties), connectorProperties.text("order", "path"));
+        return (folder == null ? files : files.movingTo(folder))
                 .as(format)
                 .withHivePartitioning(connectorProperties.flag("hive.partitioning", true))
                 .withFileNameField(connectorProperties.optional("filename.field"))
                 .withCharset(charset(connectorProperties))
                 .withMaxRecordBytes(connectorProperties.number("max.record.bytes", byDefault.maxRecordBytes()))
                 .withSettleMs(connectorProperties.number("settle.ms", (int) byDefault.settleMs()));
+    }
+
+    private static DataFiles withIds(DataFiles files, ConnectorProperties connectorProperties) {
+        List<String> id = connectorProperties.list("id");
+        DataFiles ignoring = files.ignoring(connectorProperties.list("ignore").toArray(String[]::new));
+        if (id.equals(List.of("none"))) {
+            return ignoring.withoutIds();
+        }
+        return id.isEmpty() ? ignoring : ignoring.identifiedBy(id.toArray(String[]::new));
+    }
+
+    private static DataFiles withOrder(DataFiles files, String order) {
+        return switch (order) {
+            case "path" -> files;
+            case "arrival" -> files.inOrderOfArrival();
+            default -> throw new IllegalArgumentException("order=" + order + ": expected path or arrival");
+        };
     }
 
     private static DataFiles files(String path, @Nullable String mode) {

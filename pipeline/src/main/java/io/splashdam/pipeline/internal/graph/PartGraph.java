@@ -2,13 +2,16 @@ package io.splashdam.pipeline.internal.graph;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceConnector.Trait;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.row.TopicWriters;
 import io.splashdam.streams.engine.graph.WritersFirst;
 import io.splashdam.streams.engine.pipeline.RecordPaths;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -196,6 +199,33 @@ public final class PartGraph {
                         .allMatch(part -> part instanceof PipelineApplication application
                                 && application.outline().readsOnlyRows(topic))
                 && applications().stream().noneMatch(each -> each.matches(topic));
+    }
+
+    /** Returns what the readers of a topic do with a repeated record. This can ask the targets of sinks. */
+    public Repeats repeatsIn(String topic) {
+        List<Part> readers = readersOf(topic);
+        var paths = new RecordPaths(
+                applications().stream().map(PipelineApplication::outline).toList());
+        boolean isHarmless = !readers.isEmpty()
+                && applications().stream().noneMatch(each -> each.matches(topic))
+                && paths.ignoresRepeats(topic)
+                && readers.stream().allMatch(part -> part.isApplication() || upserts(part));
+        if (!isHarmless) {
+            return Repeats.COUNT;
+        }
+        boolean keepsLast =
+                readers.stream().anyMatch(Part::isSink) || (paths.isTable(topic) && !paths.passesVersionedTable(topic));
+        return keepsLast ? Repeats.REPLACE : Repeats.ARE_RECOGNIZED;
+    }
+
+    private static boolean upserts(Part part) {
+        try {
+            return part.sink() instanceof KeyedSinkConnector sink
+                    && sink.keyFields().isPresent();
+        } catch (IOException e) {
+            // The sink reports this when it is opened. Until then, a source asks instead of repeating a record.
+            return false;
+        }
     }
 
     /** Returns what the applications and sources reveal about the keys and values of a topic. */

@@ -3,51 +3,59 @@ package io.splashdam.pipeline.internal.index;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Maps digests to a fixed number of numbers, its columns. A small table is on the heap, and a large one is in a mapped temporary file,
- * which has no name and so does not outlive a killed process. Used by one thread at a time.
+ * which has no name and so does not outlive a killed process. A table of an {@link IndexDirectory} has its file there instead. Used by
+ * one thread at a time.
  *
  * <p>It is a hash table with linear probing. A <em>slot</em> is valid until the next call of {@link #add}.
  *
  * <pre>
  *   slot: | digest, high | digest, low, never 0 | column 0 | column 1 | … |
+ *   file: | slot | slot | … | number of digests |        in the byte order of the machine
  * </pre>
  */
 public final class DigestTable implements AutoCloseable {
     /** The result of {@link #find} for an unknown digest. */
     public static final long MISSING = -1;
 
-    private static final long MAX_HEAP_BYTES = 4 << 20;
     private static final long FIRST_CAPACITY = 64;
     private static final int DIGEST_LONGS = 2;
-    private static final int ZEROS_BYTES = 1 << 20;
 
     private final int slotLongs;
+    private final @Nullable Path directory;
     private long capacity = FIRST_CAPACITY;
     private long size;
-    private Memory memory;
-
-    /** @param arena null on the heap */
-    private record Memory(MemorySegment longs, @Nullable Arena arena) {
-        void release() {
-            if (arena != null) {
-                arena.close();
-            }
-        }
-    }
+    private TableMemory memory;
 
     public DigestTable(int columns) {
-        slotLongs = DIGEST_LONGS + columns;
-        memory = allocate(capacity * slotLongs);
+        this(columns, null);
+    }
+
+    /** @param directory an existing directory for the file of a large table; null for a temporary file */
+    DigestTable(int columns, @Nullable Path directory) {
+        this.slotLongs = DIGEST_LONGS + columns;
+        this.directory = directory;
+        this.memory = allocate(capacity);
+    }
+
+    /** Continues a table that has been {@linkplain #saveAs saved}. The file is changed, and is deleted when the table is closed. */
+    static DigestTable open(Path file, int columns) throws IOException {
+        var table = new DigestTable(columns, file.getParent());
+        long bytes = Files.size(file);
+        long capacity = bytes / Long.BYTES / table.slotLongs;
+        if (Long.bitCount(capacity) != 1 || bytes != (capacity * table.slotLongs + 1) * Long.BYTES) {
+            throw new IOException(file + " does not have the size of an index");
+        }
+        table.memory = TableMemory.of(file);
+        table.capacity = capacity;
+        table.size = table.memory.longs().getAtIndex(JAVA_LONG, capacity * table.slotLongs);
+        return table;
     }
 
     /** Returns the slot of a digest, or {@link #MISSING}. */
@@ -111,9 +119,9 @@ public final class DigestTable implements AutoCloseable {
     }
 
     private void grow() {
-        Memory old = memory;
+        TableMemory old = memory;
         long oldLongs = capacity * slotLongs;
-        memory = allocate(2 * oldLongs);
+        memory = allocate(2 * capacity);
         capacity *= 2;
         long slotBytes = (long) slotLongs * Long.BYTES;
         for (long at = 0; at < oldLongs; at += slotLongs) {
@@ -126,37 +134,26 @@ public final class DigestTable implements AutoCloseable {
         old.release();
     }
 
-    private static Memory allocate(long longs) {
-        long bytes = longs * Long.BYTES;
-        if (bytes <= MAX_HEAP_BYTES) {
-            return new Memory(MemorySegment.ofArray(new long[(int) longs]), null);
-        }
-        try (FileChannel file = FileChannel.open(
-                Files.createTempFile("splashdam-index", null),
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE)) {
-            // A full disk is an exception here. In a sparse file, it would be a signal at some later access.
-            ByteBuffer zeros = ByteBuffer.allocate(ZEROS_BYTES);
-            while (file.position() < bytes) {
-                file.write(zeros.clear().limit((int) Math.min(ZEROS_BYTES, bytes - file.position())));
-            }
-            Arena arena = Arena.ofShared();
-            return new Memory(file.map(FileChannel.MapMode.READ_WRITE, 0, bytes, arena), arena);
-        } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "an index of " + (bytes >> 20) + " MiB cannot be written to " + System.getProperty("java.io.tmpdir")
-                            + ": " + e.getMessage() + ". Make room there, or set -Djava.io.tmpdir",
-                    e);
+    private TableMemory allocate(long slots) {
+        return TableMemory.allocate(slots * slotLongs + 1, directory);
+    }
+
+    /** Gives the table a durable file in its directory, and closes it. */
+    void saveAs(Path file) throws IOException {
+        try {
+            memory.longs().setAtIndex(JAVA_LONG, capacity * slotLongs, size);
+            memory.saveAs(file);
+        } finally {
+            close();
         }
     }
 
-    /** Releases the memory. The table is empty afterwards, and may be used again. */
+    /** Releases the memory, which the garbage collector would do only later. The table is empty afterwards, and may be used again. */
     @Override
     public void close() {
         memory.release();
         capacity = FIRST_CAPACITY;
         size = 0;
-        memory = allocate(capacity * slotLongs);
+        memory = allocate(capacity);
     }
 }

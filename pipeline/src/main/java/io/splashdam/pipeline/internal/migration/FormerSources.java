@@ -3,9 +3,11 @@ package io.splashdam.pipeline.internal.migration;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.migration.SourceMigration.Migrated;
 import io.splashdam.pipeline.internal.reset.Request;
+import io.splashdam.pipeline.internal.task.SourceTopic;
 import io.splashdam.pipeline.internal.task.TopicHistory;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
@@ -107,13 +109,13 @@ final class FormerSources {
             return Optional.empty();
         }
         String topic = connector.topic();
-        var former = new SourceConnector.Context(
-                connector.name(),
-                offsets,
-                true,
-                request.graph().isOnlyTable(topic),
-                new TopicHistory(logClient, request.pipelineId(), topic),
-                () -> {});
+        SourceConnector.Context former = new SourceTopic(request.graph().isOnlyTable(topic), Repeats.COUNT, null)
+                .context(
+                        connector.name(),
+                        offsets,
+                        true,
+                        new TopicHistory(logClient, request.pipelineId(), topic),
+                        () -> {});
         try {
             Optional<Migrated> migrated = migration.migrate(source, former, hasWholeHistory(topic));
             migrated.ifPresent(each -> offsetsBySource.put(connector.name(), each.offsets()));

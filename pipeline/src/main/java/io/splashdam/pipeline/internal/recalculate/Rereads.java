@@ -73,7 +73,11 @@ final class Rereads {
                 ", and would count as new: their results are sent again, and they get the present rows of tables";
         return review.graph.writersOf(topic).stream()
                 .flatMap(source -> Stream.ofNullable(comparisons.get(source))
-                        .flatMap(comparison -> comparison.manyChanges().stream())
+                        .flatMap(
+                                comparison -> comparison
+                                        .unrecognizedChanges(
+                                                comparisonsOf(topic).size() == 1)
+                                        .stream())
                         .map(text -> new Obstacle(source.toString(), text + effect, true)))
                 .toList();
     }

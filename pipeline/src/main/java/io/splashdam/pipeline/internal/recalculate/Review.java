@@ -396,7 +396,7 @@ final class Review {
         ConnectorDefinition connector = (ConnectorDefinition) source;
         return new Origin(
                 connector,
-                definition().graph().isOnlyTable(connector.topic()),
+                definition().topicOf(connector, cluster.logClient()),
                 new TopicHistory(cluster.logClient(), request.pipelineId(), connector.topic()));
     }
 

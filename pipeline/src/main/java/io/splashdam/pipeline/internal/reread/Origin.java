@@ -2,9 +2,10 @@ package io.splashdam.pipeline.internal.reread;
 
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
-import io.splashdam.pipeline.connector.SourceHistory;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
+import io.splashdam.pipeline.internal.task.SourceTopic;
+import io.splashdam.pipeline.internal.task.TopicHistory;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -13,15 +14,13 @@ import java.util.function.Consumer;
 
 /**
  * Reads the files or the table of a source outside its task, and writes nothing to the log. Immutable.
- *
- * @param isTable true if the topic is only read as a table
  */
-public record Origin(ConnectorDefinition source, boolean isTable, SourceHistory history) {
+public record Origin(ConnectorDefinition source, SourceTopic use, TopicHistory history) {
     private static final long BYTES_PER_POLL = 1 << 20;
 
     /** Returns the parameters for reading the input that follows some offsets to its end. */
     public SourceConnector.Context context(Map<String, String> offsets) {
-        return new SourceConnector.Context(source.name(), offsets, true, isTable, history, () -> {});
+        return use.context(source.name(), offsets, true, history, () -> {});
     }
 
     /** Passes the records that follow some offsets to a receiver. Input that cannot be parsed is left out. */

@@ -2,21 +2,24 @@ package io.splashdam.pipeline.internal.reread;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.InputReview;
+import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.task.SourceTopic;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the records that a source has in its topic with those that its origin has now. It reads both once, and changes nothing.
- * It needs 8 bytes of heap for each record of the origin, and twice as much if records are replaced by their keys. Used by one thread.
+ * Used by one thread.
  */
 public final class OriginComparison {
 
@@ -25,9 +28,6 @@ public final class OriginComparison {
 
     /** It may also lose one in this many. */
     private static final int HARMLESS_SHARE = 10;
-
-    /** Corrections are found only for this many of the records that are gone, because these are held on the heap. */
-    private static final int MAX_GONE_RECORDS = 100_000;
 
     private final Origin origin;
     private final ConnectorDefinition source;
@@ -41,9 +41,6 @@ public final class OriginComparison {
     /** The keys of the rows that the table has from this source. Earlier versions and deleted rows do not count. */
     private final Set<Long> rows = new HashSet<>();
 
-    /** The first of the records that are gone. */
-    private final List<SourceRecord> goneRecords = new ArrayList<>();
-
     /** Null until the first record of the origin has been read. */
     private @Nullable SameRecords same;
 
@@ -56,7 +53,7 @@ public final class OriginComparison {
         this.origin = origin;
         this.source = origin.source();
         this.review = review;
-        this.isTable = origin.isTable();
+        this.isTable = origin.use().isTable();
     }
 
     /** @throws IOException if the origin cannot be read */
@@ -90,34 +87,30 @@ public final class OriginComparison {
             rows.remove(keyOf(record));
         } else {
             replaced++;
-            if (present.take(columns().hash(record)) < 0 && ++gone <= MAX_GONE_RECORDS) {
-                goneRecords.add(record);
-            }
+            gone += present.take(columns().hash(record)) < 0 ? 1 : 0;
             if (isTable) {
                 rows.add(keyOf(record));
             }
         }
     }
 
-    private SameRecords columns() {
+    /** Returns which records have the same content. */
+    SameRecords columns() {
         return same == null ? SameRecords.EQUAL : same;
     }
 
-    /** Returns which records are the same event. Reads the origin once more if some may have been corrected. */
-    SameRecords sameRecords() {
-        if (isTable || gone == 0 || present.left() == 0) {
-            return columns();
+    /** Returns the number of events that may have been corrected. */
+    private long changed() {
+        return isTable ? 0 : Math.min(gone, present.left());
+    }
+
+    /** Returns an empty set of events that knows their ids, unless no event can have been corrected. */
+    SameEvents newEvents() {
+        Function<SourceRecord, byte @Nullable []> ids = record -> null;
+        if (changed() > 0 && source.source() instanceof RereadableSourceConnector rereadable) {
+            ids = review.kind() == InputReview.Kind.KEYED_FEED ? SourceRecord::key : rereadable.eventIds();
         }
-        var corrections = new Corrections(goneRecords, columns());
-        try {
-            origin.read(
-                    review.offsets(),
-                    record -> corrections.onPresent(
-                            record, present.isLeft(columns().hash(record))));
-        } catch (IOException e) {
-            throw new PipelineException(PipelineException.Reason.FAILED, source + ": " + e.getMessage(), e);
-        }
-        return columns().withCorrections(corrections.pairs());
+        return new SameEvents(ids, topic.cluster().logClient().partitionCount(topic.name()));
     }
 
     private static long keyOf(SourceRecord record) {
@@ -140,8 +133,8 @@ public final class OriginComparison {
         return source;
     }
 
-    boolean isTable() {
-        return isTable;
+    SourceTopic use() {
+        return origin.use();
     }
 
     /** Returns the offsets from which the source reads its origin again. */
@@ -176,12 +169,39 @@ public final class OriginComparison {
                 : Optional.empty();
     }
 
-    /** Says so if many events have another form now, for example because an export has another format of times. */
-    public Optional<String> manyChanges() {
-        long changed = Math.min(gone, present.left());
-        return !isTable && isMany(changed, replaced)
-                ? Optional.of(changed + " of its " + replaced + " records have changed")
-                : Optional.empty();
+    /**
+     * Says so if changed events would not keep their places in the topic. Reads the origin and the topic again if events have changed.
+     *
+     * @param isAlone false if other sources of the topic are read again too. Their ids cannot be told apart
+     */
+    public Optional<String> unrecognizedChanges(boolean isAlone) {
+        if (changed() == 0) {
+            return Optional.empty();
+        }
+        String unknown = "up to " + changed() + " of its " + replaced + " records have changed";
+        if (!isAlone) {
+            return Optional.of(unknown + " together with those of another source");
+        }
+        try (SameEvents events = newEvents()) {
+            origin.read(review.offsets(), events::addPresent);
+            topic.readHistory((offset, record) -> {
+                if (isReplaced(record)) {
+                    events.addStored(record);
+                }
+            });
+            if (!events.hasIds()) {
+                return Optional.of(unknown + ", which have no ids (for files, declare them with id=COLUMNS"
+                        + PipelineRemedies.inJava("identifiedBy") + ")");
+            }
+            long exchanged = Math.min(changed(), events.exchanged());
+            if (isMany(exchanged, replaced)) {
+                return Optional.of(exchanged + " of its " + replaced + " records have changed");
+            }
+            return Optional.of(events.moved() + " of its records have got a key of another partition")
+                    .filter(any -> events.moved() > 0);
+        } catch (IOException e) {
+            throw new PipelineException(PipelineException.Reason.FAILED, source + ": " + e.getMessage(), e);
+        }
     }
 
     private static boolean isMany(long count, long total) {

@@ -1,24 +1,22 @@
 package io.splashdam.pipeline.internal.reread;
 
 import io.splashdam.pipeline.connector.SourceRecord;
-import java.util.Arrays;
-import java.util.BitSet;
+import io.splashdam.pipeline.internal.index.Digest;
+import io.splashdam.pipeline.internal.index.DigestTable;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
-/** Holds a multiset of records as hashes of 8 bytes each. All records are added before the first is looked up. Used by one thread. */
-final class RecordBag {
+/** Holds a multiset of records by their hashes, outside the heap if it is large. Used by one thread. */
+final class RecordBag implements AutoCloseable {
 
-    private static final int FIRST_CAPACITY = 1 << 10;
+    private static final int ADDED = 0;
+    private static final int TAKEN = 1;
 
-    private long[] hashes = new long[FIRST_CAPACITY];
-    private int size;
-    private boolean isSorted;
-
-    /** The indexes of the hashes that have been taken. */
-    private final BitSet taken = new BitSet();
+    private final DigestTable counts = new DigestTable(2);
+    private long size;
+    private long taken;
 
     static long hash(SourceRecord record) {
         return hash(record.key(), record.value());
@@ -42,66 +40,39 @@ final class RecordBag {
         }
     }
 
-    void add(long hash) {
-        if (size == hashes.length) {
-            hashes = Arrays.copyOf(hashes, size + size / 2);
-        }
-        hashes[size++] = hash;
+    /** Adds a hash, and returns how often it has been added before. */
+    long add(long hash) {
+        size++;
+        return counts.increase(counts.add(Digest.of(hash, 0)), ADDED, 1) - 1;
     }
 
     /** Returns true if a hash has been added, even if it has been taken since. */
     boolean contains(long hash) {
-        int index = firstIndexOf(hash);
-        return index < size && hashes[index] == hash;
+        return counts.find(Digest.of(hash, 0)) != DigestTable.MISSING;
     }
 
-    /** Removes one occurrence of a hash. Returns its index, which is less than {@link #size}, or -1 if none is left. */
-    int take(long hash) {
-        int index = taken.nextClearBit(firstIndexOf(hash));
-        if (index >= size || hashes[index] != hash) {
+    /** Removes one occurrence of a hash. Returns how often it has been taken before, or -1 if none is left. */
+    long take(long hash) {
+        long slot = counts.find(Digest.of(hash, 0));
+        if (slot == DigestTable.MISSING || counts.get(slot, TAKEN) == counts.get(slot, ADDED)) {
             return -1;
         }
-        taken.set(index);
-        return index;
-    }
-
-    /** Returns true if {@link #take} would find a hash. */
-    boolean isLeft(long hash) {
-        int index = taken.nextClearBit(firstIndexOf(hash));
-        return index < size && hashes[index] == hash;
-    }
-
-    /** Undoes all calls of {@link #take}. */
-    void putBack() {
-        taken.clear();
+        taken++;
+        return counts.increase(slot, TAKEN, 1) - 1;
     }
 
     /** Returns the number of hashes that have been added. */
-    int size() {
+    long size() {
         return size;
     }
 
     /** Returns the number of hashes that have not been taken. */
-    int left() {
-        return size - taken.cardinality();
+    long left() {
+        return size - taken;
     }
 
-    /** Returns the index of the first hash that is not less than this one. */
-    private int firstIndexOf(long hash) {
-        if (!isSorted) {
-            Arrays.sort(hashes, 0, size);
-            isSorted = true;
-        }
-        int low = 0;
-        int high = size;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (hashes[middle] < hash) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+    @Override
+    public void close() {
+        counts.close();
     }
 }

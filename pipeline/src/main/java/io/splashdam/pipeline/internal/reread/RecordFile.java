@@ -19,7 +19,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the values and headers of many records in a temporary file. All of them are written before the first are read. Used by one thread. */
+/** Holds the keys, values and headers of many records in a temporary file. All of them are written before the first are read. Used by one thread. */
 final class RecordFile implements AutoCloseable {
 
     private final FileChannel file;
@@ -36,11 +36,12 @@ final class RecordFile implements AutoCloseable {
         this.out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
     }
 
-    /** Returns the position from which {@link #read} gets the value and the headers of a record. */
+    /** Returns the position from which {@link #read} gets the key, the value and the headers of a record. */
     long write(SourceRecord record) {
         try {
             entry.reset();
             var fields = new DataOutputStream(entry);
+            writeField(record.key(), fields);
             writeField(record.value(), fields);
             for (Header header : record.headers()) {
                 writeField(header.key().getBytes(StandardCharsets.UTF_8), fields);
@@ -63,19 +64,20 @@ final class RecordFile implements AutoCloseable {
         }
     }
 
-    /** Returns a record in the place of another, with the value and the headers that have been written. */
+    /** Returns a record in the place of another, with the key, the value and the headers that have been written. */
     SourceRecord read(long position, SourceRecord place) {
         try {
             out.flush();
             ByteBuffer fields = bytesAt(
                     position + Integer.BYTES, bytesAt(position, Integer.BYTES).getInt());
+            byte[] key = readField(fields);
             byte[] value = readField(fields);
             List<Header> headers = new ArrayList<>();
             while (fields.hasRemaining()) {
-                String key = new String(Objects.requireNonNull(readField(fields)), StandardCharsets.UTF_8);
-                headers.add(new RecordHeader(key, readField(fields)));
+                String name = new String(Objects.requireNonNull(readField(fields)), StandardCharsets.UTF_8);
+                headers.add(new RecordHeader(name, readField(fields)));
             }
-            return new SourceRecord(place.partition(), place.timestampMs(), place.key(), value, headers);
+            return new SourceRecord(place.partition(), place.timestampMs(), key, value, headers);
         } catch (IOException e) {
             throw new UncheckedIOException("a temporary file cannot be read: " + e.getMessage(), e);
         }

@@ -11,17 +11,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Says which records of a topic and of a new reading are the same event. It is stored as JSON, so the names are part of the format.
+ * Says which records of a topic and of a new reading have the same content. It is stored as JSON, so the names are part of the format.
  * Immutable.
  *
  * @param hasOtherColumns true if the origin has other columns now, or has them in another order
  * @param ignored the columns that only the old records or only the new ones have
- * @param corrections the hash of each corrected record, by that of its wrong version
  */
-record SameRecords(boolean hasOtherColumns, Set<String> ignored, Map<Long, Long> corrections) {
+record SameRecords(boolean hasOtherColumns, Set<String> ignored) {
 
     /** Compares keys and values as they are. */
-    static final SameRecords EQUAL = new SameRecords(false, Set.of(), Map.of());
+    static final SameRecords EQUAL = new SameRecords(false, Set.of());
 
     /** Compares the fields that an old and a new record have in common. */
     static SameRecords inColumnsOf(SourceRecord stored, SourceRecord present) {
@@ -33,31 +32,21 @@ record SameRecords(boolean hasOtherColumns, Set<String> ignored, Map<Long, Long>
         Set<String> ignored = Stream.concat(before.stream(), now.stream())
                 .filter(name -> !before.contains(name) || !now.contains(name))
                 .collect(Collectors.toSet());
-        return new SameRecords(true, ignored, Map.of());
-    }
-
-    SameRecords withCorrections(Map<Long, Long> pairs) {
-        return new SameRecords(hasOtherColumns, ignored, pairs);
+        return new SameRecords(true, ignored);
     }
 
     /** Returns the fields that are compared. */
-    Map<String, String> fieldsOf(SourceRecord record) {
+    private Map<String, String> fieldsOf(SourceRecord record) {
         Map<String, String> fields = new TreeMap<>(Fields.of(record));
         fields.keySet().removeAll(ignored);
         return fields;
     }
 
-    /** Returns the hash of a record of the new reading. */
+    /** Returns the hash of the content of a record. */
     long hash(SourceRecord record) {
         Map<String, String> fields = hasOtherColumns ? fieldsOf(record) : Map.of();
         return fields.isEmpty()
                 ? RecordBag.hash(record)
                 : RecordBag.hash(record.key(), fields.toString().getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** Returns the hash that a record of the topic has in the new reading. */
-    long hashOfStored(SourceRecord record) {
-        long hash = hash(record);
-        return corrections.getOrDefault(hash, hash);
     }
 }

@@ -4,6 +4,8 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
+import io.splashdam.pipeline.internal.index.Digest;
+import io.splashdam.pipeline.internal.index.DigestTable;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.reread.RewriteProgress.Before;
 import io.splashdam.pipeline.internal.reread.RewriteProgress.Step;
@@ -15,6 +17,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.order.SnapshotHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,7 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * An event that the origin still has keeps its place and its timestamp, so that a replay joins it with the same rows, and does not
- * send its results again. So does a {@linkplain Corrections corrected} event. New events follow all others. The present rows of a joined table precede all other rows.
+ * send its results again. So does a {@linkplain SameEvents corrected} event. New events follow all others. The present rows of a joined table precede all other rows.
  */
 public final class TopicRewrite {
 
@@ -85,7 +88,7 @@ public final class TopicRewrite {
             RewriteProgress progress = topic.progress()
                     .map(stored -> completeCopies(stored, transaction))
                     .orElseGet(() -> beginning(List.of()));
-            SameRecords same = sources.size() == 1 ? sources.get(0).sameRecords() : SameRecords.EQUAL;
+            SameRecords same = sources.size() == 1 ? sources.get(0).columns() : SameRecords.EQUAL;
             progress = mark(store(progress.comparing(same).copying(Step.MARK, ends())), transaction);
             readSources(instance);
             switchOver(merge(store(progress.copying(Step.COPY_FIRST, ends())), transaction));
@@ -141,7 +144,7 @@ public final class TopicRewrite {
                         topic.name(),
                         Objects.requireNonNull(source.source()),
                         source.settings(),
-                        each.isTable());
+                        each.use());
                 if (!rowMarks.isEmpty()) {
                     hold.markWith(source.name(), () -> rowMarks);
                 }
@@ -159,21 +162,48 @@ public final class TopicRewrite {
 
     /** Appends the new history in two parts. */
     private RewriteProgress merge(RewriteProgress begun, OutputTransaction transaction) {
+        if (!rowMarks.isEmpty()) {
+            return merge(
+                    begun,
+                    first -> copy(first, transaction, (offset, row) -> isFirstRow(row) ? asFirstRow(row) : null),
+                    rest -> copy(
+                            rest,
+                            transaction,
+                            (offset, row) -> isReplaced(row) || isFirstRow(row) ? null : unchanged(row)));
+        }
+        try (SameEvents events = sources.size() == 1 ? sources.get(0).newEvents() : new SameEvents(any -> null, 1)) {
+            topic.read(begun.start(), begun.ends(), (offset, record) -> {
+                if (isReplaced(record)) {
+                    events.addStored(record);
+                } else if (!isCopy(record) && isOfSource(record)) {
+                    events.addPresent(record);
+                }
+            });
+            ToLongFunction<SourceRecord> hash = record -> isCopy(record) || isOfSource(record)
+                    ? events.hash(record, begun.same())
+                    : begun.same().hash(record);
+            return merge(
+                    begun,
+                    first -> copyOldEvents(first, hash, transaction),
+                    rest -> copyNewEvents(rest, hash, transaction));
+        }
+    }
+
+    private RewriteProgress merge(
+            RewriteProgress begun, Consumer<RewriteProgress> first, Consumer<RewriteProgress> rest) {
         RewriteProgress progress = begun;
         if (progress.step() == Step.COPY_FIRST) {
-            if (!rowMarks.isEmpty()) {
-                copy(progress, transaction, (offset, row) -> isFirstRow(row) ? asFirstRow(row) : null);
-            } else {
-                copyOldEvents(progress, transaction);
-            }
+            first.accept(progress);
             progress = store(progress.copying(Step.COPY_REST, progress.ends()));
         }
-        if (!rowMarks.isEmpty()) {
-            copy(progress, transaction, (offset, row) -> isReplaced(row) || isFirstRow(row) ? null : unchanged(row));
-        } else {
-            copyNewEvents(progress, transaction);
-        }
+        rest.accept(progress);
         return store(progress.afterCopy(Step.SWITCH));
+    }
+
+    /** Returns false for a record that a producer has written during the rewrite. */
+    private boolean isOfSource(SourceRecord record) {
+        return LineHeader.markOf(record.headers()) != null
+                || sources.stream().anyMatch(each -> each.isReplaced(record));
     }
 
     private boolean isFirstRow(SourceRecord row) {
@@ -186,48 +216,49 @@ public final class TopicRewrite {
     }
 
     /** A replaced event gets the value of its new reading, and the headers by which its source knows it from now on. */
-    private void copyOldEvents(RewriteProgress progress, OutputTransaction transaction) {
-        SameRecords same = progress.same();
-        RecordBag read = bagOf(progress, record -> !isCopy(record), same::hash);
-        long[] positions = new long[read.size()];
-        try (RecordFile file = new RecordFile()) {
+    private void copyOldEvents(
+            RewriteProgress progress, ToLongFunction<SourceRecord> hash, OutputTransaction transaction) {
+        try (RecordBag read = new RecordBag();
+                DigestTable positions = new DigestTable(1);
+                RecordFile file = new RecordFile()) {
             topic.read(progress.start(), progress.ends(), (offset, record) -> {
                 if (!isCopy(record)) {
-                    positions[read.take(same.hash(record))] = file.write(record);
+                    long event = hash.applyAsLong(record);
+                    positions.set(positions.add(Digest.of(event, read.add(event))), 0, file.write(record));
                 }
             });
-            read.putBack();
             copy(progress, transaction, (offset, record) -> {
                 CopyHeader header = CopyHeader.of(record.headers());
                 if (header == null || !header.isReplaced()) {
                     return header == null ? null : record;
                 }
-                int index = read.take(same.hashOfStored(record));
-                return index < 0 ? null : marked(file.read(positions[index], record), header.formerOffset(), false);
+                long event = hash.applyAsLong(record);
+                long occurrence = read.take(event);
+                if (occurrence < 0) {
+                    return null;
+                }
+                long position = positions.get(positions.find(Digest.of(event, occurrence)), 0);
+                return marked(file.read(position, record), header.formerOffset(), false);
             });
         } catch (IOException e) {
             throw new UncheckedIOException("a temporary file cannot be used: " + e.getMessage(), e);
         }
     }
 
-    private void copyNewEvents(RewriteProgress progress, OutputTransaction transaction) {
-        RecordBag replaced = bagOf(progress, TopicRewrite::isReplaced, progress.same()::hashOfStored);
-        copy(
-                progress,
-                transaction,
-                (offset, record) ->
-                        isCopy(record) || replaced.take(progress.same().hash(record)) >= 0 ? null : unchanged(record));
-    }
-
-    private RecordBag bagOf(
-            RewriteProgress progress, Predicate<SourceRecord> isSelected, ToLongFunction<SourceRecord> hash) {
-        RecordBag bag = new RecordBag();
-        topic.read(progress.start(), progress.ends(), (offset, record) -> {
-            if (isSelected.test(record)) {
-                bag.add(hash.applyAsLong(record));
-            }
-        });
-        return bag;
+    private void copyNewEvents(
+            RewriteProgress progress, ToLongFunction<SourceRecord> hash, OutputTransaction transaction) {
+        try (RecordBag replaced = new RecordBag()) {
+            topic.read(progress.start(), progress.ends(), (offset, record) -> {
+                if (isReplaced(record)) {
+                    replaced.add(hash.applyAsLong(record));
+                }
+            });
+            copy(
+                    progress,
+                    transaction,
+                    (offset, record) ->
+                            isCopy(record) || replaced.take(hash.applyAsLong(record)) >= 0 ? null : unchanged(record));
+        }
     }
 
     private static boolean isCopy(SourceRecord record) {
@@ -260,7 +291,7 @@ public final class TopicRewrite {
         topic.read(progress.start(), progress.ends(), (offset, record) -> {
             SourceRecord copy = selection.copyOf(offset, record);
             if (copy != null && offset >= next.get(record.partition())) {
-                row.wrap(record.key(), copy.value(), record.timestampMs(), copy.headers());
+                row.wrap(copy.key(), copy.value(), record.timestampMs(), copy.headers());
                 transaction.topic(topic.name()).append(record.partition(), row);
                 next.set(record.partition(), offset + 1);
                 if (transaction.bufferedBytes() >= maxBytes) {

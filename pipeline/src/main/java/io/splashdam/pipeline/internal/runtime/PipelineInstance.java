@@ -255,7 +255,7 @@ public final class PipelineInstance implements AutoCloseable {
                     connector.topic(),
                     connector.source(),
                     connector.settings(),
-                    parts.isOnlyTable(connector.topic()));
+                    definition.topicOf(connector, logClient));
         } else if (connector.sink() != null) {
             Map<String, TopicWriters> writers =
                     connector.inputs().stream().collect(Collectors.toMap(topic -> topic, parts::formatsOf));

@@ -71,18 +71,18 @@ public final class ConnectRunner implements AutoCloseable {
      * @param name must stay the same across restarts, because the progress is stored under it
      */
     public void source(String name, String topic, SourceConnector connector, ConnectSettings settings) {
-        source(name, topic, connector, settings, false);
+        source(name, topic, connector, settings, SourceTopic.UNKNOWN);
     }
 
-    /** Starts a source whose topic may be read {@linkplain SourceConnector.Context#isTable only as a table}. */
+    /** Starts a source of a pipeline, which knows how the topic is read. */
     public void source(
-            String name, String topic, SourceConnector connector, ConnectSettings settings, boolean isTable) {
+            String name, String topic, SourceConnector connector, ConnectSettings settings, SourceTopic use) {
         startTask(new SourceTask(
                 applicationId,
                 checked(name),
                 topic,
                 connector,
-                isTable,
+                use,
                 logClient,
                 settings,
                 InstantSource.system(),

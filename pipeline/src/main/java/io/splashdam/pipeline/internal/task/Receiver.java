@@ -53,6 +53,9 @@ public interface Receiver extends SourceEndpoint {
         /** Makes the task poll its source without waiting for {@code poll.interval.ms}. */
         void pollNow();
 
+        /** Opens a reader of the topic that begins at a time. The caller closes it. */
+        TopicTail follow(long fromMs);
+
         /** Returns null if the topic accepts a record. Writes nothing, and may only be called during a poll. */
         @Nullable
         Refusal refusal(SourceRecord record);

@@ -85,6 +85,11 @@ final class Reception implements Receiver.Context {
     }
 
     @Override
+    public TopicTail follow(long fromMs) {
+        return new TopicTail(task.history(), fromMs);
+    }
+
+    @Override
     public Receiver.@Nullable Refusal refusal(SourceRecord record) {
         RuntimeException refusal = task.refusal(record);
         return refusal == null

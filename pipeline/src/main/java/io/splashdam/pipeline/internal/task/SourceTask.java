@@ -42,7 +42,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private final String applicationId;
     private final String topic;
     private final SourceConnector connector;
-    private final boolean isTable;
+    private final SourceTopic use;
     private final String system;
     private final LogClient logClient;
     private final PipelineRecords pipelineRecords;
@@ -88,7 +88,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             String name,
             String topic,
             SourceConnector connector,
-            boolean isTable,
+            SourceTopic use,
             LogClient logClient,
             ConnectSettings settings,
             InstantSource clock,
@@ -97,7 +97,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         this.applicationId = applicationId;
         this.topic = topic;
         this.connector = connector;
-        this.isTable = isTable;
+        this.use = use;
         this.system = connector.system();
         this.logClient = logClient;
         this.pipelineRecords = new PipelineRecords(logClient, applicationId);
@@ -168,18 +168,16 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         Map<String, String> valid = offsets.validFor(topic, topicId, committed);
         snapshots.resume(offsets.snapshot());
         mayBeInFirstSnapshot = valid.isEmpty() || offsets.snapshot().isOpen();
-        var context = new SourceConnector.Context(
-                name,
-                valid,
-                settings.isOnce(),
-                isTable,
-                new TopicHistory(logClient, applicationId, topic),
-                this::unpark);
+        SourceConnector.Context context = use.context(name, valid, settings.isOnce(), history(), this::unpark);
         source = reception != null ? reception.receiver().open() : connector.open(context);
         hasBacklog = reception == null;
         isCurrent = !hasBacklog;
         hasEnded = false;
         show(valid);
+    }
+
+    TopicHistory history() {
+        return new TopicHistory(logClient, applicationId, topic);
     }
 
     private void show(Map<String, String> committed) {

@@ -17,9 +17,7 @@ import java.util.stream.IntStream;
 public record TopicHistory(LogClient logClient, String pipelineId, String topic) implements SourceHistory {
     @Override
     public void read(long fromMs, Predicate<SourceRecord> receiver) {
-        List<TopicPartition> partitions = IntStream.range(0, logClient.partitionCount(topic))
-                .mapToObj(number -> new TopicPartition(topic, number))
-                .toList();
+        List<TopicPartition> partitions = partitions();
         if (partitions.isEmpty()) {
             return;
         }
@@ -36,6 +34,19 @@ public record TopicHistory(LogClient logClient, String pipelineId, String topic)
                         (number, offset, row) -> isDone.set(
                                 isDone.get() || !receiver.test(adopted.marked(recordOf(number, row), offset))),
                         isDone::get);
+    }
+
+    List<TopicPartition> partitions() {
+        return IntStream.range(0, logClient.partitionCount(topic))
+                .mapToObj(number -> new TopicPartition(topic, number))
+                .toList();
+    }
+
+    /** Returns the id of the topic and its log start offsets. */
+    String beginning() {
+        List<Long> offsets =
+                partitions().stream().map(logClient::beginningOffset).toList();
+        return offsets.isEmpty() ? "" : logClient.topicId(topic) + offsets;
     }
 
     /** Returns a copy of a record that a {@link TopicScan} has read. */

@@ -51,7 +51,7 @@ public record TopicScan(LogClient logClient, String topic) {
         }
     }
 
-    private static SourceBatch poll(RecordSource source, Set<TopicPartition> open) {
+    static SourceBatch poll(RecordSource source, Set<TopicPartition> open) {
         for (long startNs = System.nanoTime(); System.nanoTime() - startNs < TIMEOUT_MS * 1_000_000; ) {
             SourceBatch batch = source.poll(20);
             if (batch != null) {

@@ -3,10 +3,14 @@ package io.splashdam.pipeline.internal.index;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DigestTableTest {
     private final Digester digester = new Digester();
@@ -33,6 +37,25 @@ class DigestTableTest {
             assertThat(table.size()).isEqualTo(sums.size());
             assertThat(found.equals(sums)).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 200_000})
+    void aKeptTableIsTakenOnceAndOnlyWithItsLabel(int size, @TempDir Path directory) {
+        var index = new IndexDirectory(directory.resolve("state/index"));
+        DigestTable table = index.create(1);
+        for (int id = 0; id < size; id++) {
+            table.set(table.add(Digest.of(id, 0)), 0, id);
+        }
+        index.keep("first", table);
+        assertThat(index.take("second", 1)).isNull();
+
+        try (DigestTable taken = index.take("first", 1)) {
+            assertThat(index.take("first", 1)).isNull();
+            assertThat(taken.size()).isEqualTo(size);
+            assertThat(taken.get(taken.find(Digest.of(size - 1, 0)), 0)).isEqualTo(size - 1);
+        }
+        assertThat(index.path()).isEmptyDirectory();
     }
 
     @Test

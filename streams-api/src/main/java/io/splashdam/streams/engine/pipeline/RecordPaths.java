@@ -85,6 +85,20 @@ public final class RecordPaths {
         return sources(topic).allMatch(Node::readsTable);
     }
 
+    /** Returns true if each reader takes a topic for a table, or lets its records pass {@code deduplicate} before any other state. */
+    public boolean ignoresRepeats(String topic) {
+        return sources(topic).allMatch(source -> source.isGlobal || source.readsTable() || deduplicatesFirst(source));
+    }
+
+    private static boolean deduplicatesFirst(Node source) {
+        List<Node> first =
+                Reachable.from(List.of(source), node -> node.hasState() ? Stream.empty() : node.children.stream())
+                        .stream()
+                        .filter(Node::hasState)
+                        .toList();
+        return !first.isEmpty() && first.stream().allMatch(each -> OperatorKind.DEDUPLICATE.is(each.node));
+    }
+
     /** Returns true if a topic is read for a global store, or as a table by tasks that also read a stream. */
     public boolean isTableBesideStream(String topic) {
         return sources(topic).anyMatch(Node::readsTableBesideStream);
@@ -299,6 +313,12 @@ public final class RecordPaths {
 
         boolean mayJoin() {
             return is(ProcessorNode::mayJoinWithTable);
+        }
+
+        /** A join only reads the stores of its table. */
+        boolean hasState() {
+            return is(processor ->
+                    !processor.stores().isEmpty() && !processor.operator().joinsWithTable());
         }
 
         boolean keepsRowsApart() {

@@ -110,6 +110,11 @@ public final class LineHeader {
         return new RecordHeader(KEY, (file + ':' + line + FIRST_ROW).getBytes(UTF_8));
     }
 
+    /** Returns a copy of the header of a later row, for which that row takes the place of the first one. */
+    public static Header asFirstRow(Header line) {
+        return new RecordHeader(KEY, (new String(line.value(), UTF_8) + FIRST_ROW).getBytes(UTF_8));
+    }
+
     /** Returns the header of a row of Parquet, which is counted from 1. {@code isFirst} means the same as {@link #ofFirstRow}. */
     public static Header ofRow(String file, long row, boolean isFirst) {
         String text = file + ':' + ROW + row;

@@ -11,15 +11,10 @@ final class CountingOutput implements SourceOutput {
     private static final int OVERHEAD_BYTES = 50;
 
     private final SourceOutput target;
-    private long records;
     private long bytes;
 
     CountingOutput(SourceOutput target) {
         this.target = target;
-    }
-
-    long records() {
-        return records;
     }
 
     /** Returns the approximate size of the records, rejected lines and offsets. */
@@ -29,7 +24,6 @@ final class CountingOutput implements SourceOutput {
 
     @Override
     public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
-        records++;
         bytes += OVERHEAD_BYTES + length(record.key()) + length(record.value());
         return target.offer(sourcePartition, record, place);
     }

@@ -9,6 +9,9 @@ import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.WholeFiles;
 import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.internal.remedy.EditedInputException;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -39,6 +42,8 @@ public record DataFileOptions(
         long settleMs,
         boolean hasHivePartitioning,
         @Nullable String fileNameField,
+        EventIds ids,
+        boolean isInOrderOfArrival,
         InstantSource clock,
         SourceConnector.Context context) {
     /** A service waits this many times {@code settle.ms} for a writer that seems to have paused. */
@@ -50,7 +55,7 @@ public record DataFileOptions(
     /** Returns the fields that the path of a file gives to its records. */
     Map<String, String> fieldsOf(String name) {
         Map<String, String> fields = new LinkedHashMap<>(folderFieldsOf(name));
-        if (fileNameField != null && hasFields()) {
+        if (fileNameField != null && hasFields(format)) {
             List<String> names = namesIn(name);
             fields.put(fileNameField, names.getLast());
         }
@@ -60,15 +65,39 @@ public record DataFileOptions(
     private Map<String, String> folderFieldsOf(String name) {
         List<String> names = namesIn(name);
         return PathFields.inFolders(
-                hasHivePartitioning && hasFields() ? names.subList(0, names.size() - 1) : List.of());
+                hasHivePartitioning && hasFields(format) ? names.subList(0, names.size() - 1) : List.of());
     }
 
     private List<String> namesIn(String name) {
         return List.of(name.replace(path.getFileSystem().getSeparator(), "/").split("/", -1));
     }
 
-    private boolean hasFields() {
+    static boolean hasFields(FileFormat format) {
         return format instanceof CsvLines || format instanceof JsonLines || format instanceof ParquetRows;
+    }
+
+    /** Returns true if a line may be skipped because its event is known. A whole file is its own event, unless an id is declared. */
+    boolean comparesLines() {
+        return !isMirror && ids.rule() != EventIds.Rule.NONE && (ids.isDeclared() || !(format instanceof WholeFiles));
+    }
+
+    LineDigests lineDigests() {
+        return new LineDigests(ids, format, fileNameField);
+    }
+
+    /**
+     * Returns normally unless a feed would replace rows with those of a file that precedes one it has read.
+     *
+     * @param latest the greatest path that has been read, and that will not be read again
+     */
+    void expectInOrder(String name, String latest) throws IOException {
+        if (!isMirror && !isInOrderOfArrival && name.compareTo(latest) < 0) {
+            throw new EditedInputException(
+                    name + " has arrived after " + latest + ", although its path comes first, so it would"
+                            + " replace newer rows. Remove it, or rename it if its rows are the newest. If the file that arrives last"
+                            + " always has the newest rows, declare order=arrival"
+                            + PipelineRemedies.inJava("inOrderOfArrival"));
+        }
     }
 
     /** Returns false if a file has other records than one with the same content had under an earlier name. */

@@ -6,11 +6,17 @@ import io.splashdam.connect.internal.file.read.Marks;
 import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.reread.DryReading;
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one data file from a position on. Owned by one thread. */
 interface DataFileReader extends AutoCloseable {
+    int BYTES_PER_READ = 64 << 10;
+
     enum Result {
         /** There is more to read now. */
         MORE,
@@ -53,6 +59,39 @@ interface DataFileReader extends AutoCloseable {
                     : ParquetFileReader.open(files, fields, file, from, marks);
         } catch (RetriableFailure e) {
             return null;
+        }
+    }
+
+    /**
+     * Passes the records from a position on to a receiver, ignores bad lines, and returns the position at the end.
+     *
+     * @throws RetriableFailure if the file is rewritten meanwhile
+     */
+    static FilePosition readAll(
+            DataFileOptions files, DataFile file, FilePosition from, Consumer<SourceRecord> receiver)
+            throws IOException {
+        return readWhile(files, file, from, new DryReading(receiver), () -> true);
+    }
+
+    /** Returns false if a file has neither records nor bad lines, as after a failed export. */
+    static boolean hasLines(DataFileOptions files, DataFile file) throws IOException {
+        var output = new CountingOutput(new DryReading(any -> {}));
+        readWhile(files, file, FilePosition.unread(file), output, () -> output.bytes() == 0);
+        return output.bytes() > 0;
+    }
+
+    private static FilePosition readWhile(
+            DataFileOptions files, DataFile file, FilePosition from, SourceOutput output, BooleanSupplier continues)
+            throws IOException {
+        try (DataFileReader reader = open(files, file, from, files.readsLastLine(file), Marks.NONE)) {
+            Result result = Result.MORE;
+            while (reader != null && result == Result.MORE && continues.getAsBoolean()) {
+                result = reader.read(output, BYTES_PER_READ);
+            }
+            if (reader == null || result == Result.CHANGED) {
+                throw new RetriableFailure(file.name() + " is being rewritten; try again when it is complete", null);
+            }
+            return reader.position().withRecords();
         }
     }
 

@@ -1,21 +1,20 @@
 package io.splashdam.connect.internal.file.data;
 
 import io.splashdam.broker.failure.EscapingLogger;
-import io.splashdam.broker.storage.FileStamp;
 import io.splashdam.connect.internal.file.data.DataFileReader.Result;
 import io.splashdam.connect.internal.file.data.FilePosition.State;
-import io.splashdam.connect.internal.file.data.ReadingOutput.Overlap;
 import io.splashdam.connect.internal.file.read.Marks;
 import io.splashdam.connect.internal.file.read.WriteEvents;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
+import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.internal.remedy.EditedInputException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,8 +26,9 @@ import org.slf4j.Logger;
  *
  * <pre>
  *   list ─► compare ─► read the rest of each file ─► list …
+ *              │              └ {@link NewLines}: a feed skips the known events, and fails at a correction or a doubt
  *              ├ a mirror has edits ─► fail; a service first waits until the files have stopped changing
- *              └ a file of a feed was overwritten ─► {@link Export} ─► read it again, and pass on what is new; or fail
+ *              └ a file of a feed was overwritten ─► read it from its beginning
  * </pre>
  *
  * A bounded run reads the files of one listing. It then compares them again, to notice an edit during the run.
@@ -46,6 +46,7 @@ public final class EventFileSource implements Source {
     private final GrowingFiles growing;
     private final WriteEvents writes;
     private final FilesPlace place;
+    private final NewLines lines;
     private final Deque<DataFile> pending = new ArrayDeque<>();
 
     /** The files whose rest could not be read, as they were listed then. */
@@ -54,8 +55,8 @@ public final class EventFileSource implements Source {
     private final Map<String, Long> editedSinceMs = new HashMap<>();
     private final Set<String> warnings = new HashSet<>();
 
-    /** The overwritten files that are an edit, unless their writer continues. */
-    private final Map<String, FileStamp> doubtful = new HashMap<>();
+    /** The pending files that have been overwritten. Each keeps its old position until it has been admitted. */
+    private final Set<String> overwritten = new HashSet<>();
 
     /** The files that are moved after the next commit. */
     private final Set<String> finished = new HashSet<>();
@@ -66,13 +67,13 @@ public final class EventFileSource implements Source {
     /** Reads the first of the pending files. */
     private @Nullable DataFileReader reader;
 
-    private @Nullable Overlap overlap;
+    private @Nullable FileListing listed;
 
     /** The last listing of a mirror that has had no edits. */
     private @Nullable FileListing mirrored;
 
-    /** The earlier records of the file that was compared last. A service needs them again for each appended line. */
-    private @Nullable KnownRecords known;
+    /** Is thrown when all that precedes its line has been committed. A review then finds the file unfinished, and examines it. */
+    private @Nullable EditedInputException question;
 
     private boolean hasUncommittedOutput;
 
@@ -91,6 +92,7 @@ public final class EventFileSource implements Source {
         this.growing = new GrowingFiles(files);
         this.writes = new WriteEvents(files.path());
         this.place = new FilesPlace(files, committed);
+        this.lines = new NewLines(files, offsets);
         if (!offsets.conflicts().isEmpty()) {
             throw ForeignOffsets.failure(files, offsets.conflicts());
         }
@@ -112,13 +114,17 @@ public final class EventFileSource implements Source {
         CountingOutput counted = new CountingOutput(output);
         long limit = Math.max(1, maxBytes);
         while (!pending.isEmpty() && counted.bytes() < limit) {
-            if (needsHistory() && (hasUncommittedOutput || counted.bytes() > 0)) {
+            boolean needsHistory = needsHistory();
+            if ((needsHistory || question != null) && (hasUncommittedOutput || counted.bytes() > 0)) {
                 // The topic cannot be read during the source's own transaction. A poll without output makes the task
                 // commit.
                 hasUncommittedOutput = counted.bytes() > 0;
                 return hasBacklog();
             }
-            readNext(counted, limit - counted.bytes());
+            if (question != null) {
+                throw question;
+            }
+            readNext(counted, limit - counted.bytes(), needsHistory);
             if (pending.isEmpty() && files.isOnce() && !isStarting) {
                 scan();
             }
@@ -130,6 +136,11 @@ public final class EventFileSource implements Source {
     }
 
     private void store(SourceOutput output) {
+        if (!isStarting && offsets.isRereading()) {
+            // The index lacks the records that have not been replaced.
+            lines.close();
+            offsets.endRereading();
+        }
         if (mirrored != null && offsets.hasChanges()) {
             place.store(mirrored, output);
         }
@@ -147,6 +158,7 @@ public final class EventFileSource implements Source {
 
     private void scan() throws IOException {
         FileListing listing = moved.list(watch);
+        listed = listing;
         writes.watch(listing.files().stream()
                 .map(file -> file.location().diskPath())
                 .filter(Objects::nonNull)
@@ -156,11 +168,7 @@ public final class EventFileSource implements Source {
             FileComparison comparison = offsets.compare(listing, growing);
             watch.onChecked(comparison.checkedBytes());
             Set<String> absent = comparison.absent();
-            editedSinceMs
-                    .keySet()
-                    .removeIf(name -> !comparison.edited().contains(name)
-                            && !absent.contains(name)
-                            && !doubtful.containsKey(name));
+            editedSinceMs.keySet().removeIf(name -> !comparison.edited().contains(name) && !absent.contains(name));
             if (!files.isMirror() || comparison.edits().isEmpty()) {
                 mirrored = files.isMirror() ? listing : null;
                 offsets.update(comparison);
@@ -210,13 +218,13 @@ public final class EventFileSource implements Source {
         return Math.abs(nowMs - editedSinceMs.computeIfAbsent(name, key -> nowMs));
     }
 
-    private void select(FileListing listing, Set<String> overwritten) {
+    private void select(FileListing listing, Set<String> edited) {
         if (files.isOnce() && !isStarting) {
             hasEnded = true;
             return;
         }
         unfinished.keySet().retainAll(listing.byName().keySet());
-        doubtful.keySet().retainAll(listing.byName().keySet());
+        overwritten.clear();
         isInSnapshot = isStarting;
         boolean admitsNewFiles = true;
         Set<String> unsettled = new HashSet<>();
@@ -226,7 +234,7 @@ public final class EventFileSource implements Source {
                 if (position == null && file.ageMs() < watch.patienceMs()) {
                     unsettled.add(file.name());
                 }
-            } else if (overwritten.contains(file.name())) {
+            } else if (edited.contains(file.name())) {
                 selectOverwritten(file);
             } else if (position != null) {
                 selectRest(file, position);
@@ -258,20 +266,21 @@ public final class EventFileSource implements Source {
     }
 
     private void selectOverwritten(DataFile file) {
-        if (isStarting || file.quietMs() >= files.settleMs() || editedMs(file.name()) >= watch.patienceMs()) {
-            offsets.onOverwritten(file);
+        boolean isSettled =
+                isStarting || file.quietMs() >= files.settleMs() || editedMs(file.name()) >= watch.patienceMs();
+        if (isSettled && !isWaiting(file)) {
+            overwritten.add(file.name());
             pending.add(file);
             isInSnapshot = true;
         }
     }
 
     private void selectRest(DataFile file, FilePosition position) {
-        boolean mayBeContinued = file.stamp().equals(doubtful.get(file.name())) && file.quietMs() < watch.patienceMs();
         if (position.state() == State.FINISHED && isToBeMoved(file)) {
             finished.add(file.name());
             offsets.repeat(file.name());
         }
-        if (position.state() == State.FINISHED || mayBeContinued) {
+        if (position.state() == State.FINISHED) {
             return;
         }
         if (!isWaiting(file)) {
@@ -310,20 +319,15 @@ public final class EventFileSource implements Source {
 
     /** Returns true if the next file has to be compared with records that are only in the topic. */
     private boolean needsHistory() {
-        Reading reading = reader == null ? offsets.readingOf(pending.element().name()) : null;
-        return reading != null && reading.isCompared() && !isKnown(reading);
-    }
-
-    private boolean isKnown(Reading reading) {
-        return known != null && known.readings().equals(offsets.earlierOf(reading));
-    }
-
-    private void readNext(CountingOutput output, long maxBytes) throws IOException {
         DataFile file = pending.element();
-        Reading reading = offsets.open(file.name());
-        Result result = reader == null && reading.isCompared() ? compare(file, reading) : Result.MORE;
-        if (result == Result.MORE) {
-            result = read(file, reading, output, maxBytes);
+        return reader == null && lines.needsHistory(file, overwritten.contains(file.name()));
+    }
+
+    private void readNext(CountingOutput output, long maxBytes, boolean mayReadTopic) throws IOException {
+        DataFile file = pending.element();
+        Result result = reader == null ? admit(file, mayReadTopic) : Result.MORE;
+        if (result == Result.MORE && question == null) {
+            result = read(file, output, maxBytes);
         }
         if (result == Result.CHANGED) {
             // The next comparison finds out what has happened.
@@ -346,60 +350,61 @@ public final class EventFileSource implements Source {
         }
     }
 
-    /** Compares the rest of an overwritten file. Returns {@code MORE} if the rest is to be read now. */
-    private Result compare(DataFile file, Reading reading) throws IOException {
-        KnownRecords earlier = known != null && isKnown(reading)
-                ? known
-                : new KnownRecords(
-                        offsets.earlierOf(reading),
-                        offsets.writer(),
-                        files.context().history());
-        known = earlier;
+    /** Returns {@code MORE} if a file is to be read now, or the source has a question. */
+    private Result admit(DataFile file, boolean mayReadTopic) throws IOException {
+        boolean isOverwritten = overwritten.contains(file.name());
         try {
-            Export export = new Export(files, file, positionOf(file), reading, earlier);
-            if (export.isEarlier(offsets)) {
-                log.warn("{} is an export that has been read before, so it delivers no records", file.name());
-                offsets.put(file.name(), export.end());
-                return Result.END;
+            if (isOverwritten && !DataFileReader.hasLines(files, file)) {
+                // The export may have failed, so the next one is compared with what the file held before.
+                return Result.UNFINISHED;
             }
-            if (export.difference().isEdit()) {
-                return onEdit(file, export);
+            if (replacesRows() && !isOverwritten && !positionOf(file).hasRecords() && !offsets.isRereading()) {
+                files.expectInOrder(file.name(), offsets.lastPath());
             }
-            if (file.hasChanged() && !export.isStillThere()) {
-                return Result.CHANGED;
-            }
+            lines.admit(file, isOverwritten, Objects.requireNonNull(listed), mayReadTopic);
         } catch (RetriableFailure e) {
             return Result.CHANGED;
+        } catch (EditedInputException e) {
+            if (isOverwritten && !files.isOnce() && file.hasChanged() && editedMs(file.name()) < watch.patienceMs()) {
+                return Result.CHANGED;
+            }
+            question = e;
+            return Result.MORE;
         }
-        doubtful.remove(file.name());
-        overlap = new Overlap(earlier, earlier.after(reading));
+        if (overwritten.remove(file.name())) {
+            offsets.onOverwritten(file);
+        }
         return Result.MORE;
     }
 
-    /** A service first waits, because a writer that has not finished can still add the records that seem to be gone. */
-    private Result onEdit(DataFile file, Export export) throws IOException {
-        doubtful.put(file.name(), file.stamp());
-        if (files.isOnce() || Math.max(file.quietMs(), editedMs(file.name())) >= watch.patienceMs()) {
-            throw ForeignOffsets.failure(files, List.of(export.describeEdit(offsets.writer())));
-        }
-        return Result.END;
+    private boolean replacesRows() {
+        return !files.isMirror() && files.context().repeats() == Repeats.REPLACE;
     }
 
-    private Result read(DataFile file, Reading reading, CountingOutput output, long maxBytes) throws IOException {
-        FilePosition before = positionOf(file);
+    private Result read(DataFile file, CountingOutput output, long maxBytes) throws IOException {
+        Reading reading = offsets.open(file.name());
+        boolean hadRecords = positionOf(file).hasRecords();
+        SourceOutput filtered = lines.outputOf(reading, reader == null, output);
         if (reader == null) {
-            String writer = offsets.writer().id();
-            var marks = new Marks(writer, reading::nextId);
-            reader = DataFileReader.open(files, file, before, files.readsLastLine(file), marks, growing);
+            var marks = new Marks(offsets.writer().id(), reading::nextId);
+            reader = DataFileReader.open(files, file, positionOf(file), files.readsLastLine(file), marks, growing);
         }
-        if (reader == null) {
+        DataFileReader open = reader;
+        if (open == null) {
             return Result.CHANGED;
         }
-        long records = output.records();
-        Result result = reader.read(new ReadingOutput(reading, overlap, output), maxBytes);
-        boolean hasRecords = before.hasRecords() || output.records() > records;
-        offsets.put(file.name(), hasRecords ? reader.position().withRecords() : reader.position());
+        Result result = Result.MORE;
+        try {
+            result = open.read(filtered, maxBytes);
+        } catch (NewLines.UncheckedLine e) {
+            closeReader();
+        }
+        offsets.put(
+                file.name(), hadRecords || !reading.isEmpty() ? open.position().withRecords() : open.position());
         offsets.onRead(reading);
+        if (replacesRows() && !reading.isEmpty() && !moved.contains(file.name())) {
+            offsets.onRowsOf(file.name());
+        }
         return result;
     }
 
@@ -416,7 +421,8 @@ public final class EventFileSource implements Source {
 
     @Override
     public void close() throws IOException {
-        try (writes) {
+        try (writes;
+                lines) {
             closeReader();
         }
     }
@@ -424,7 +430,6 @@ public final class EventFileSource implements Source {
     private void closeReader() throws IOException {
         DataFileReader open = reader;
         reader = null;
-        overlap = null;
         if (open != null) {
             open.close();
         }

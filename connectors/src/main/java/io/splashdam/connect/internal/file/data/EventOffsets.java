@@ -1,17 +1,20 @@
 package io.splashdam.connect.internal.file.data;
 
-import io.splashdam.connect.internal.file.data.FilePosition.Content;
-import io.splashdam.connect.internal.file.data.FilePosition.State;
 import io.splashdam.connect.internal.table.WriterId;
+import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +22,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   event-file:PATH               a {@link FilePosition}; it stays when the file is deleted
- *   event-export:CONTENT PATH     an export that a feed has read, and that has been overwritten since
- *   event-reading:, event-spans:  a {@link Reading}
+ *   event-export:…                any such key says that a file of a feed has been overwritten
+ *   event-reading:N and others    a {@link Reading}
+ *   event-accepted                the number of the reading that lists the accepted corrections
+ *   event-reread                  N, or N ids: the files are being read again, and the records of the readings up to N are replaced
+ *   event-version                 changes with each record that is delivered, and names the index that has them all
+ *   event-last                    the greatest path that has delivered rows
  *   #readings                     the number of the latest reading. It stays while the files are read as a table
  *   #writer                       the {@link WriterId}
  * </pre>
@@ -29,9 +36,11 @@ public final class EventOffsets {
     static final String LAST_READING = "#readings";
     private static final String FILE = "event-file:";
     private static final String EXPORT = "event-export:";
-
-    /** An export is compared with this many earlier ones, because the latest of them may have been incomplete. */
-    private static final int MAX_EARLIER_READINGS = 4;
+    private static final String ACCEPTED = "event-accepted";
+    private static final String REREAD = "event-reread";
+    private static final String VERSION = "event-version";
+    private static final String LAST_PATH = "event-last";
+    private static final String NEEDS_IDS = " ids";
 
     private final DataFileOptions files;
     private final WriterId writer;
@@ -40,6 +49,7 @@ public final class EventOffsets {
     private final Map<Long, Reading> readings = new HashMap<>();
     private final Set<String> exports = new HashSet<>();
     private final Map<String, @Nullable String> changes = new HashMap<>();
+    private final Map<String, String> values = new HashMap<>();
     private long lastReading;
 
     EventOffsets(DataFileOptions files, Map<String, String> committed) throws IOException {
@@ -65,6 +75,8 @@ public final class EventOffsets {
             exports.add(key);
         } else if (key.equals(LAST_READING)) {
             lastReading = Long.parseLong(value);
+        } else if (Set.of(ACCEPTED, REREAD, VERSION, LAST_PATH).contains(key)) {
+            values.put(key, value);
         }
     }
 
@@ -95,12 +107,41 @@ public final class EventOffsets {
 
     /** Returns why the source cannot continue, whatever its files are. */
     List<String> conflicts() {
-        boolean hasHistory = !exports.isEmpty() || readings.values().stream().anyMatch(Reading::isCompared);
+        boolean hasHistory = wasOverwritten() || readings.values().stream().anyMatch(Reading::hasRepeats);
         return files.isMirror() && hasHistory ? List.of(ForeignOffsets.formerFeed(files)) : foreign.edits();
     }
 
+    private boolean wasOverwritten() {
+        return !exports.isEmpty() || readings.values().stream().anyMatch(Reading::isOverwritten);
+    }
+
+    /** Returns the id of a record of the topic, or -1 if the source has not written it as an event. */
+    long markOf(SourceRecord record) {
+        String text = writer.restOfMark(record);
+        return text == null || text.isEmpty() ? -1 : Long.parseLong(text, Span.RADIX);
+    }
+
+    /**
+     * Returns true if the lines of a file are compared with the known events. Without a declared id, that begins with the second file, so
+     * a single file that only grows costs nothing. If the readers cope with repeats, it begins with the first overwritten file.
+     */
+    boolean comparesLines(String name, boolean isOverwritten) {
+        if (!files.comparesLines()) {
+            return false;
+        }
+        if (files.ids().isDeclared() || isOverwritten || rereadNeedsIds()) {
+            return true;
+        }
+        Reading own = readingOf(name);
+        boolean mayHaveMoved = files.folder() != null && lastReading > (own == null ? 0 : 1);
+        boolean hasOthers = mayHaveMoved
+                || (isRereading() && positions.size() > 1)
+                || readings.values().stream().anyMatch(each -> !each.equals(own) && !each.isEmpty());
+        return (hasOthers && files.context().repeats() == Repeats.COUNT) || wasOverwritten();
+    }
+
     FileComparison compare(FileListing listing, GrowingFiles growing) throws IOException {
-        return new FileComparison(files, positions, listing, growing);
+        return new FileComparison(files, positions, listing, growing, isRereading());
     }
 
     /** Replaces all positions by those of a comparison. */
@@ -149,18 +190,14 @@ public final class EventOffsets {
     Reading open(String name) {
         Reading reading = readingOf(name);
         if (reading == null) {
-            reading = newReading(0, List.of(), List.of());
+            reading = newReading(List.of(), List.of());
             put(name, Objects.requireNonNull(of(name)).withReading(reading.number()));
         }
         return reading;
     }
 
-    Reading newReading(long uncompared, List<Reading> earlier, List<Span> spans) {
-        List<Long> numbers = earlier.stream()
-                .limit(MAX_EARLIER_READINGS)
-                .map(Reading::number)
-                .toList();
-        Reading reading = new Reading(++lastReading, files.clock().millis(), uncompared, numbers);
+    private Reading newReading(List<Long> earlier, List<Span> spans) {
+        Reading reading = new Reading(++lastReading, files.clock().millis(), earlier);
         spans.forEach(reading::add);
         readings.put(lastReading, reading);
         changes.put(LAST_READING, String.valueOf(lastReading));
@@ -173,65 +210,126 @@ public final class EventOffsets {
         reading.store(changes::put);
     }
 
-    List<Reading> earlierOf(Reading reading) {
-        return reading.earlier().stream()
-                .map(number -> Objects.requireNonNull(readings.get(number)))
-                .toList();
+    Collection<Reading> readings() {
+        return readings.values();
+    }
+
+    /** Returns the hashes of the lines that were rejected before the file of a reading was overwritten. */
+    Set<Long> rejectedBefore(Reading reading) {
+        return hashes(reading.earlier().stream().map(number -> Objects.requireNonNull(readings.get(number))), true);
+    }
+
+    /** Returns the hashes of the corrected lines in whose place the user keeps the records of the topic. */
+    Set<Long> acceptedLines() {
+        return hashes(readings.values().stream(), false);
+    }
+
+    private static Set<Long> hashes(Stream<Reading> some, boolean isRejected) {
+        return some.flatMap(reading -> reading.spans().stream())
+                .filter(span -> span.isRejected() == isRejected)
+                .flatMap(span -> Stream.ofNullable(span.hash()))
+                .collect(Collectors.toSet());
+    }
+
+    void accept(Set<Long> lines) {
+        Set<Long> all = new HashSet<>(acceptedLines());
+        if (all.addAll(lines)) {
+            set(
+                    ACCEPTED,
+                    String.valueOf(newReading(
+                                    List.of(),
+                                    all.stream().map(Span::ofAccepted).toList())
+                            .number()));
+        }
+    }
+
+    private long acceptedReading() {
+        return Long.parseLong(values.getOrDefault(ACCEPTED, "0"));
     }
 
     /** Begins another reading of a file of a feed that has been overwritten. */
     void onOverwritten(DataFile file) {
-        FilePosition position = Objects.requireNonNull(of(file.name()));
-        if (position.state() == State.FINISHED && files.folder() == null) {
-            addExport(file.name(), position.content());
-        }
-        Reading last = open(file.name());
-        List<Reading> earlier = new ArrayList<>(earlierOf(last));
-        // An export that has only lost records may be incomplete or old, so the next one is compared with its
-        // predecessor.
-        boolean hasAll = earlier.isEmpty()
-                || earlier.get(0).without(new RecordIds(last.spans())).isEmpty();
-        if (last.hasDelivered() || (hasAll && last.count() > 0)) {
-            earlier.add(0, last);
-        }
-        restart(file, 0, earlier);
-    }
-
-    /** Lets a file begin again. See {@link Reading#Reading} for the parameters. */
-    void restart(DataFile file, long uncompared, List<Reading> earlier) {
-        long number = newReading(uncompared, earlier, List.of()).number();
+        noteOverwritten();
+        long number = newReading(List.of(open(file.name()).number()), List.of()).number();
         put(file.name(), FilePosition.unread(file).withRecords().withReading(number));
     }
 
-    boolean hasExport(String name, Content content) {
-        return exports.contains(exportKey(name, content));
-    }
-
-    private void addExport(String name, Content content) {
-        if (exports.add(exportKey(name, content))) {
-            changes.put(exportKey(name, content), "read");
+    /** Records that the topic may have records which no file holds. */
+    void noteOverwritten() {
+        if (exports.isEmpty()) {
+            exports.add(EXPORT);
+            changes.put(EXPORT, "overwritten");
         }
     }
 
-    void removeExport(String name, Content content) {
-        exports.remove(exportKey(name, content));
-        changes.put(exportKey(name, content), null);
-    }
-
-    private static String exportKey(String name, Content content) {
-        return EXPORT + content.length() + "-" + Long.toHexString(content.checksum()) + " " + name;
-    }
-
-    /** Forgets what the files of a feed held before they were overwritten. */
+    /** Forgets that the files have been a feed. */
     void forgetEarlierExports() {
         exports.forEach(key -> changes.put(key, null));
         exports.clear();
         for (String name : List.copyOf(positions.keySet())) {
             Reading reading = readingOf(name);
-            if (reading != null && reading.isCompared()) {
-                long number = newReading(0, List.of(), reading.spans()).number();
+            if (reading != null && (reading.isOverwritten() || reading.hasRepeats())) {
+                long number = newReading(List.of(), reading.spans()).number();
                 put(name, Objects.requireNonNull(of(name)).withReading(number));
             }
+        }
+    }
+
+    /** @param needsIds true if the files hold records that only their ids can find */
+    void beginRereading(boolean needsIds) {
+        set(REREAD, lastReading + (needsIds ? NEEDS_IDS : ""));
+        set(ACCEPTED, null);
+        set(VERSION, null);
+    }
+
+    void endRereading() {
+        set(REREAD, null);
+    }
+
+    boolean isRereading() {
+        return values.containsKey(REREAD);
+    }
+
+    boolean rereadNeedsIds() {
+        return values.getOrDefault(REREAD, "").endsWith(NEEDS_IDS);
+    }
+
+    /** Returns false if the files are being read again, and the record with an id is from before that. */
+    boolean isCurrent(long id) {
+        String reread = values.get(REREAD);
+        long reading = Span.readingOf(id);
+        return reread == null || (reading > Long.parseLong(reread.replace(NEEDS_IDS, "")) && reading <= lastReading);
+    }
+
+    /** Returns the files that are being read again. */
+    List<DataFile> rereadFiles(FileListing listing) {
+        return listing.files().stream()
+                .filter(file -> readingOf(file.name()) instanceof Reading reading ? isCurrent(reading.nextId()) : true)
+                .toList();
+    }
+
+    /** Returns a text that stands for all records that have been delivered, or an empty text. */
+    String version() {
+        return values.getOrDefault(VERSION, "");
+    }
+
+    /** Called before records are delivered. */
+    void changeVersion(boolean hasIndex) {
+        set(VERSION, hasIndex ? UUID.randomUUID().toString() : null);
+    }
+
+    /** Returns the greatest path that has delivered rows, or an empty text. */
+    String lastPath() {
+        return values.getOrDefault(LAST_PATH, "");
+    }
+
+    void onRowsOf(String name) {
+        set(LAST_PATH, name.compareTo(lastPath()) > 0 ? name : lastPath());
+    }
+
+    private void set(String key, @Nullable String value) {
+        if (!Objects.equals(value, value == null ? values.remove(key) : values.put(key, value))) {
+            changes.put(key, value);
         }
     }
 
@@ -258,6 +356,7 @@ public final class EventOffsets {
                 reading.earlier().forEach(unused::remove);
             }
         }
+        unused.remove(acceptedReading());
         unused.forEach(number -> Objects.requireNonNull(readings.remove(number)).delete(changes::put));
     }
 

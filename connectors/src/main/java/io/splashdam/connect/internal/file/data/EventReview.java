@@ -4,11 +4,18 @@ import io.splashdam.connect.internal.file.data.FilePosition.State;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.InputReview.Kind;
+import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,20 +31,69 @@ public final class EventReview {
     private final FileComparison comparison;
     private final List<String> edits = new ArrayList<>();
 
+    /** True if the source may have stopped within a file. */
+    private final boolean hasUnfinishedFile;
+
+    /** The overwritten files of a feed that have lines. */
+    private final Set<String> overwritten = new HashSet<>();
+
+    /** The overwritten files whose lines have no ids. */
+    private final Set<String> unidentified = new TreeSet<>();
+
+    /** The files of a feed that have an edit. */
+    private final List<DataFile> edited = new ArrayList<>();
+
     public EventReview(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.committed = committed;
         this.offsets = new EventOffsets(files, committed);
         this.moved = new MovedFiles(files, offsets);
         this.listing = moved.list(new FileWatch(files));
+        this.hasUnfinishedFile = listing.files().stream()
+                .anyMatch(
+                        file -> offsets.of(file.name()) instanceof FilePosition read && read.state() == State.READING);
         this.comparison = offsets.compare(listing, new GrowingFiles(files));
         edits.addAll(offsets.conflicts());
         offsets.update(comparison);
         if (files.isMirror()) {
             edits.addAll(comparison.edits());
         } else {
-            comparison.edited().forEach(name -> offsets.onOverwritten(listing.get(name)));
+            for (String name : comparison.edited()) {
+                if (DataFileReader.hasLines(files, listing.get(name))) {
+                    overwritten.add(name);
+                }
+            }
         }
+    }
+
+    /** Finds the edits of a feed. New files are left to the source, unless it has stopped, so that they are usually parsed only once. */
+    private void checkFeed(LongConsumer correctedLines) throws IOException {
+        List<DataFile> unread =
+                listing.files().stream().filter(this::hasUnreadLines).toList();
+        boolean isCompared =
+                unread.stream().anyMatch(file -> offsets.comparesLines(file.name(), overwritten.contains(file.name())));
+        if (!isCompared || offsets.isRereading() || (overwritten.isEmpty() && !hasUnfinishedFile)) {
+            unidentified.addAll(files.comparesLines() ? Set.of() : overwritten);
+            return;
+        }
+        try (KnownEvents known = new KnownEvents(files, offsets, false);
+                FeedCheck check = new FeedCheck(files, offsets, known, correctedLines)) {
+            for (int i = 0; i < unread.size() && known.hasIds(); i++) {
+                DataFile file = unread.get(i);
+                if (check.check(file, overwritten.contains(file.name())).edit() instanceof String edit) {
+                    edits.add(edit);
+                    edited.add(file);
+                }
+            }
+            unidentified.addAll(known.hasIds() ? Set.of() : overwritten);
+        }
+    }
+
+    private boolean hasUnreadLines(DataFile file) {
+        if (comparison.edited().contains(file.name())) {
+            return overwritten.contains(file.name());
+        }
+        return !(offsets.of(file.name()) instanceof FilePosition read && read.state() == State.FINISHED);
     }
 
     public InputReview review() throws IOException {
@@ -64,68 +120,69 @@ public final class EventReview {
                     record -> offsets.foreign().isReplaced(record, writer),
                     fresh);
         }
-        List<Span> replaced = new ArrayList<>();
-        for (DataFile file : listing.files()) {
-            FilePosition position = offsets.of(file.name());
-            boolean isArchived = moved.contains(file.name()) && position != null && position.state() == State.FINISHED;
-            if (!isArchived) {
-                replaced.addAll(reread(file));
-            }
-        }
-        RecordIds ids = new RecordIds(replaced);
+        checkFeed(any -> {});
+        obstacles.addAll(FileListing.sentence(
+                unidentified,
+                "was overwritten and has no ids, so all records that it held would be replaced",
+                "were overwritten and have no ids, so all records that they held would be replaced"));
+        Predicate<SourceRecord> isReplaced = rereadFeed();
         return new InputReview(
-                Kind.FEED,
-                edits,
-                List.of(),
-                obstacles,
-                listing.describe(),
-                record -> ids.indexOf(KnownRecords.idOf(record, writer)) >= 0,
-                offsets.appliedTo(committed));
+                Kind.FEED, edits, List.of(), obstacles, listing.describe(), isReplaced, offsets.appliedTo(committed));
     }
 
-    /** Lets a file of a feed begin again. Returns the records that this replaces. */
-    private List<Span> reread(DataFile file) throws IOException {
-        Reading reading = offsets.readingOf(file.name());
-        if (reading == null || !reading.isCompared()) {
+    /** Lets the files of a feed begin again. Selects the records that they have delivered, or whose ids they have. */
+    private Predicate<SourceRecord> rereadFeed() {
+        List<DataFile> reread = listing.files().stream().filter(this::isReread).toList();
+        List<Span> held = new ArrayList<>();
+        boolean needsIds = offsets.rereadNeedsIds();
+        for (DataFile file : reread) {
+            Reading reading = offsets.readingOf(file.name());
+            if (overwritten.contains(file.name()) && !unidentified.contains(file.name())) {
+                // Its earlier records stay, unless it still has their ids.
+                needsIds = true;
+                offsets.noteOverwritten();
+            } else if (reading != null) {
+                reading.spans().stream().filter(span -> span.first() > 0).forEach(held::add);
+                needsIds |= reading.hasRepeats();
+                if (reading.isOverwritten()) {
+                    offsets.noteOverwritten();
+                }
+            }
             offsets.put(file.name(), FilePosition.unread(file));
-            return reading == null ? List.of() : reading.spans();
         }
-        Export export = compare(file);
-        if (export == null ? reading.count() == 0 : export.isEarlier(offsets)) {
-            return List.of();
-        }
-        ExportDifference difference = export == null ? null : export.difference();
-        if (export != null && export.difference().isEdit()) {
-            edits.add(export.describeEdit(offsets.writer()));
-        }
-        List<Span> replaced = difference == null ? reading.spans() : difference.held();
-        List<Reading> earlier = offsets.earlierOf(reading);
-        FilePosition end = export == null ? Objects.requireNonNull(offsets.of(file.name())) : export.end();
-        offsets.removeExport(file.name(), end.content());
-        offsets.restart(file, difference == null ? reading.count() : difference.count(), without(earlier, replaced));
-        return replaced;
+        offsets.beginRereading(needsIds && files.comparesLines());
+        offsets.deleteUnusedReadings();
+        boolean isCompared = reread.stream().anyMatch(file -> offsets.comparesLines(file.name(), false));
+        return new ReplacedRecords(new RecordIds(held), isCompared ? reread : List.of());
     }
 
-    /** Returns what has rolled off, so that a later export can still be compared with it. */
-    private List<Reading> without(List<Reading> earlier, List<Span> replaced) {
-        RecordIds ids = new RecordIds(replaced);
-        return earlier.stream()
-                .map(reading -> reading.without(ids))
-                .filter(spans -> !spans.isEmpty())
-                .map(spans -> offsets.newReading(0, List.of(), spans))
-                .toList();
+    private boolean isReread(DataFile file) {
+        boolean isArchived = moved.contains(file.name()) && !hasUnreadLines(file);
+        boolean hasBecomeEmpty = comparison.edited().contains(file.name()) && !overwritten.contains(file.name());
+        return !isArchived && !hasBecomeEmpty;
     }
 
-    /** Returns null unless a file has been overwritten, and has an unread rest. */
-    private @Nullable Export compare(DataFile file) throws IOException {
-        FilePosition position = offsets.of(file.name());
-        Reading reading = offsets.readingOf(file.name());
-        if (position == null || position.state() == State.FINISHED || reading == null || !reading.isCompared()) {
-            return null;
+    /** Reads the files at the first call, because most reviews are not followed by a new reading. */
+    private final class ReplacedRecords implements Predicate<SourceRecord> {
+        private final RecordIds held;
+        private final List<DataFile> compared;
+        private @Nullable LatestLines latest;
+
+        ReplacedRecords(RecordIds held, List<DataFile> compared) {
+            this.held = held;
+            this.compared = compared;
         }
-        var known = new KnownRecords(
-                offsets.earlierOf(reading), offsets.writer(), files.context().history());
-        return new Export(files, file, position, reading, known);
+
+        @Override
+        public boolean test(SourceRecord record) {
+            try {
+                latest = latest != null ? latest : new LatestLines(files, compared);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e.getMessage(), e);
+            }
+            long mark = offsets.markOf(record);
+            return mark >= 0 && (held.indexOf(mark) >= 0 || (!compared.isEmpty() && latest.hasEvent(record)));
+        }
     }
 
     /** Returns all offsets with which there are no edits. */
@@ -134,10 +191,11 @@ public final class EventReview {
             if (!offsets.foreign().isEmpty()
                     || (files.isMirror() && comparison.edited().contains(file.name()))) {
                 // The whole file is read, because the number of its last line depends on its format.
-                offsets.put(file.name(), Export.read(files, file, FilePosition.unread(file), any -> {}));
-            } else if (!files.isMirror()) {
-                acceptCorrections(file);
+                offsets.put(file.name(), DataFileReader.readAll(files, file, FilePosition.unread(file), any -> {}));
             }
+        }
+        if (!files.isMirror() && offsets.foreign().isEmpty()) {
+            acceptCorrections();
         }
         if (files.isMirror()) {
             offsets.forgetEarlierExports();
@@ -149,13 +207,11 @@ public final class EventReview {
         return offsets.appliedTo(committed);
     }
 
-    /** Pretends that the file has held its corrected lines before. The next comparison then finds only the new records. */
-    private void acceptCorrections(DataFile file) throws IOException {
-        Export export = compare(file);
-        if (export != null && export.difference().isEdit() && !export.isEarlier(offsets)) {
-            List<Reading> earlier = new ArrayList<>(offsets.earlierOf(offsets.open(file.name())));
-            earlier.add(0, offsets.newReading(0, List.of(), export.difference().held()));
-            offsets.restart(file, 0, earlier);
-        }
+    /** An overwritten file begins its new reading, so that its earlier records are no longer missed. */
+    private void acceptCorrections() throws IOException {
+        Set<Long> corrected = new HashSet<>();
+        checkFeed(corrected::add);
+        offsets.accept(corrected);
+        edited.stream().filter(file -> overwritten.contains(file.name())).forEach(offsets::onOverwritten);
     }
 }

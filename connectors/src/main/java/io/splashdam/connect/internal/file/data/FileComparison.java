@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -34,9 +35,20 @@ final class FileComparison {
     private final SortedSet<String> replaced = new TreeSet<>();
     private final SortedSet<String> deselected = new TreeSet<>();
     private final SortedSet<String> deleted = new TreeSet<>();
+
+    /** The names of the positions that were unassigned before renamed files were identified. */
+    private final Map<Content, List<String>> namesByContent = new HashMap<>();
+
+    private final SortedSet<Long> lengths = new TreeSet<>();
     private long checkedBytes;
 
-    FileComparison(DataFileOptions files, Map<String, FilePosition> known, FileListing listing, GrowingFiles growing)
+    /** @param isRereading true if the files that have a position are read again, even if they begin like a file that is gone */
+    FileComparison(
+            DataFileOptions files,
+            Map<String, FilePosition> known,
+            FileListing listing,
+            GrowingFiles growing,
+            boolean isRereading)
             throws IOException {
         this.files = files;
         this.growing = growing;
@@ -49,12 +61,20 @@ final class FileComparison {
         List<DataFile> others = new ArrayList<>();
         for (DataFile file : listing.files()) {
             FilePosition own = known.get(file.name());
-            boolean isFirstChoice = own != null && (own.hasRecords() || own.isUnchanged(file));
+            boolean isFirstChoice = own != null && (own.hasRecords() || own.isUnchanged(file) || isRereading);
             if (own != null && isFirstChoice && assign(file, own)) {
                 unassigned.remove(file.name());
             } else {
                 others.add(file);
             }
+        }
+        if (!others.isEmpty()) {
+            unassigned.forEach((name, position) -> {
+                lengths.add(position.length());
+                namesByContent
+                        .computeIfAbsent(position.content(), any -> new ArrayList<>())
+                        .add(name);
+            });
         }
         for (DataFile file : others) {
             identify(file, known.get(file.name()));
@@ -116,33 +136,32 @@ final class FileComparison {
 
     /** Returns the name of the longest unassigned position with whose content a file begins. Reads the file at most once. */
     private @Nullable String earlierName(DataFile file) throws IOException {
-        Map<Content, String> names = new HashMap<>();
-        unassigned.forEach((name, position) -> {
-            if (files.mayBeRenamed(name, file)) {
-                names.putIfAbsent(position.content(), name);
-            }
-        });
-        names.remove(Content.EMPTY);
-        if (names.isEmpty()) {
+        if (unassigned.isEmpty()) {
             return null;
         }
         if (!(files.format() instanceof RecordFormat)) {
-            checkedBytes += file.size();
-            return names.get(Content.stored(file, file.size()));
+            boolean mayBeKnown = lengths.contains(file.size());
+            checkedBytes += mayBeKnown ? file.size() : 0;
+            return mayBeKnown ? nameWith(Content.stored(file, file.size()), file) : null;
         }
-        String found = null;
+        List<String> found = new ArrayList<>();
         ContentChecksum checksum = new ContentChecksum();
         try (TextFile text = TextFile.open(file.location())) {
-            for (long length :
-                    names.keySet().stream().mapToLong(Content::length).sorted().toArray()) {
-                if ((!text.isCompressed() && length > file.size()) || !checksum.advanceTo(text, length)) {
-                    break;
-                }
-                found = names.getOrDefault(Content.of(checksum), found);
-            }
+            checksum.advanceThrough(
+                    text,
+                    text.isCompressed() ? lengths : lengths.headSet(file.size() + 1),
+                    () -> Optional.ofNullable(nameWith(Content.of(checksum), file))
+                            .ifPresent(found::add));
         }
         checkedBytes += checksum.length();
-        return found;
+        return found.isEmpty() ? null : found.getLast();
+    }
+
+    private @Nullable String nameWith(Content content, DataFile file) {
+        return namesByContent.getOrDefault(content, List.of()).stream()
+                .filter(name -> content.length() > 0 && unassigned.containsKey(name) && files.mayBeRenamed(name, file))
+                .findFirst()
+                .orElse(null);
     }
 
     private void classify(String name, FilePosition position, FileListing listing) throws IOException {

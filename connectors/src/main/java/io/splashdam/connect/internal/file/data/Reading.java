@@ -7,30 +7,39 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the records that a file has held from its beginning up to its position, in their order. A feed begins another reading
- * when the file is overwritten. Owned by one thread.
+ * Lists the records that a file has held from its beginning up to its position. A feed begins another reading when the file is
+ * overwritten. Owned by one thread.
  *
  * <pre>
- *   event-reading:N     since MS uncompared COUNT earlier N,N,…
- *   event-spans:N:PAGE  {@link Span}s. A file that has only grown has one; a file that was sorted again can have one for each record
+ *   event-reading:N     since MS uncompared 0 earlier N,N,…
+ *   event-spans:N:PAGE  {@link Span}s of the records that the file holds, and of its rejected lines
+ *   event-repeats:N     for each reading whose records the file repeats, a span from the first of them to the last
  * </pre>
  */
 final class Reading {
     static final String HEAD = "event-reading:";
-    static final String SPANS = "event-spans:";
+    private static final String SPANS = "event-spans:";
+    private static final String REPEATS = "event-repeats:";
+
+    /** The repeats show whether records have expired. The oldest expire first, so later readings are left out. */
+    private static final int MAX_REPEATED_READINGS = 100;
 
     /** Each commit writes the last page again. */
     private static final int SPANS_PER_PAGE = 200;
 
     private final long number;
     private final long sinceMs;
-    private final long uncompared;
     private final List<Long> earlier;
     private final List<Span> spans = new ArrayList<>();
+    private final TreeMap<Long, Span> repeats = new TreeMap<>();
+    private boolean hasNewRepeats;
+    private boolean hasSkipped;
     private long count;
     private long delivered;
 
@@ -40,15 +49,10 @@ final class Reading {
     private boolean isHeadStored;
     private int storedSpans;
 
-    /**
-     * @param uncompared the number of records at the beginning of the file that count as new, because the user has asked to read
-     *     them again
-     * @param earlier the readings with which the records are compared, beginning with the latest
-     */
-    Reading(long number, long sinceMs, long uncompared, List<Long> earlier) {
+    /** @param earlier the readings from before the file was overwritten */
+    Reading(long number, long sinceMs, List<Long> earlier) {
         this.number = number;
         this.sinceMs = sinceMs;
-        this.uncompared = uncompared;
         this.earlier = List.copyOf(earlier);
     }
 
@@ -61,11 +65,16 @@ final class Reading {
         List<Long> earlier = words[5].equals("none")
                 ? List.of()
                 : Arrays.stream(words[5].split(",", -1)).map(Long::valueOf).toList();
-        Reading reading = new Reading(number, Long.parseLong(words[1]), Long.parseLong(words[3]), earlier);
+        Reading reading = new Reading(number, Long.parseLong(words[1]), earlier);
         String page = offsets.get(reading.pageKey(0));
         for (int next = 1; page != null; next++) {
             Arrays.stream(page.split(" ", -1)).map(Span::parse).forEach(reading::add);
             page = offsets.get(reading.pageKey(next));
+        }
+        if (offsets.get(REPEATS + number) instanceof String repeated) {
+            Arrays.stream(repeated.split(" ", -1))
+                    .map(Span::parse)
+                    .forEach(span -> reading.repeats.put(span.reading(), span));
         }
         reading.isHeadStored = true;
         reading.storedSpans = reading.spans.size();
@@ -80,16 +89,11 @@ final class Reading {
         return number;
     }
 
-    long uncompared() {
-        return uncompared;
-    }
-
     List<Long> earlier() {
         return earlier;
     }
 
-    /** Returns true if the file has been overwritten, so that its records are compared with earlier ones. */
-    boolean isCompared() {
+    boolean isOverwritten() {
         return !earlier.isEmpty();
     }
 
@@ -98,14 +102,19 @@ final class Reading {
         return Collections.unmodifiableList(spans);
     }
 
-    /** Returns the number of records, without the rejected lines. */
-    long count() {
-        return count + unlisted;
+    /** Returns spans that cover all records of the topic that the file holds. Those of its repeats can have further records. */
+    List<Span> held() {
+        return Stream.concat(spans().stream().filter(span -> span.hash() == null), repeats.values().stream())
+                .toList();
     }
 
-    /** Returns true if the file has had a record that no earlier reading had. */
-    boolean hasDelivered() {
-        return delivered + unlisted > 0;
+    boolean hasRepeats() {
+        return !repeats.isEmpty();
+    }
+
+    /** Returns true if the file has had no line, apart from rejected ones. */
+    boolean isEmpty() {
+        return count + unlisted == 0 && !hasRepeats() && !hasSkipped;
     }
 
     /** Returns the id that the next new record gets. */
@@ -116,6 +125,26 @@ final class Reading {
     /** Notes that the topic has received the record with the {@link #nextId}. */
     void onDelivered() {
         unlisted++;
+    }
+
+    /** Notes that the file has a line which the topic has as the record with this id. */
+    void onRepeated(long id) {
+        Span known = repeats.get(Span.readingOf(id));
+        if (known == null || id < known.first() || id >= known.end()) {
+            Span span = known == null
+                    ? new Span(id, 1, 0, null)
+                    : known.slice(Math.min(id, known.first()), Math.max(id + 1, known.end()));
+            repeats.put(span.reading(), span);
+            if (repeats.size() > MAX_REPEATED_READINGS) {
+                repeats.pollLastEntry();
+            }
+            hasNewRepeats = true;
+        }
+    }
+
+    /** Notes that the file has a line which a later line corrects. */
+    void onSkipped() {
+        hasSkipped = true;
     }
 
     void add(Span span) {
@@ -146,9 +175,14 @@ final class Reading {
             String numbers = earlier.stream().map(String::valueOf).collect(joining(","));
             offsets.accept(
                     HEAD + number,
-                    "since " + sinceMs + " uncompared " + uncompared + " earlier "
-                            + (earlier.isEmpty() ? "none" : numbers));
+                    "since " + sinceMs + " uncompared 0 earlier " + (earlier.isEmpty() ? "none" : numbers));
             isHeadStored = true;
+        }
+        if (hasNewRepeats) {
+            offsets.accept(
+                    REPEATS + number,
+                    repeats.values().stream().map(Span::toString).collect(joining(" ")));
+            hasNewRepeats = false;
         }
         while (storedSpans < spans.size()) {
             int page = storedSpans / SPANS_PER_PAGE;
@@ -161,16 +195,11 @@ final class Reading {
     /** Deletes all offsets of this reading. */
     void delete(BiConsumer<String, @Nullable String> offsets) {
         offsets.accept(HEAD + number, null);
+        if (hasRepeats()) {
+            offsets.accept(REPEATS + number, null);
+        }
         for (int page = 0; page * SPANS_PER_PAGE < spans.size(); page++) {
             offsets.accept(pageKey(page), null);
         }
-    }
-
-    /** Returns the spans without some records, and without the rejected lines. */
-    List<Span> without(RecordIds removed) {
-        return spans().stream()
-                .flatMap(span -> removed.divide(span).stream())
-                .filter(slice -> removed.indexOf(slice.first()) < 0)
-                .toList();
     }
 }

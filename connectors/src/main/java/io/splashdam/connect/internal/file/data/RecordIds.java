@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.file.data;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +14,6 @@ final class RecordIds {
 
     private final long[] firstIds;
     private final long[] firstIndexes;
-    private final long size;
 
     RecordIds(Collection<Span> spans) {
         spans.stream()
@@ -27,7 +27,6 @@ final class RecordIds {
             firstIndexes[i] = count;
             count += ranges.get(i).count();
         }
-        size = count;
     }
 
     private void add(Span span) {
@@ -39,40 +38,21 @@ final class RecordIds {
         }
     }
 
-    long size() {
-        return size;
-    }
-
-    /** Returns a time before all records were written. */
-    long sinceMs() {
-        return ranges.stream().mapToLong(Span::sinceMs).min().orElse(0);
-    }
-
     /** Returns the index of a record, or -1 if it is not among these. */
     long indexOf(long id) {
         int range = floor(firstIds, id);
         return range >= 0 && id < ranges.get(range).end() ? firstIndexes[range] + id - firstIds[range] : -1;
     }
 
-    /** Returns the span that consists of the record with an index. */
-    Span at(long index) {
-        int range = floor(firstIndexes, index);
-        long id = firstIds[range] + index - firstIndexes[range];
-        return ranges.get(range).slice(id, id + 1);
-    }
-
-    /** Divides a span into slices whose records are all among these, or are all not among these. */
-    List<Span> divide(Span span) {
-        List<Span> slices = new ArrayList<>();
-        for (long from = span.first(); from < span.end(); ) {
-            int range = floor(firstIds, from);
-            long nextRange = range + 1 < firstIds.length ? firstIds[range + 1] : Long.MAX_VALUE;
-            long to =
-                    Math.min(span.end(), indexOf(from) >= 0 ? ranges.get(range).end() : nextRange);
-            slices.add(span.slice(from, to));
-            from = to;
+    /** Returns how many of some other records, which must be among these, have an index that is not in a set. */
+    long countMissing(RecordIds others, BitSet found) {
+        long missing = 0;
+        for (Span span : others.ranges) {
+            int first = Math.toIntExact(indexOf(span.first()));
+            missing += span.count()
+                    - found.get(first, Math.toIntExact(first + span.count())).cardinality();
         }
-        return slices;
+        return missing;
     }
 
     private static int floor(long[] sorted, long value) {

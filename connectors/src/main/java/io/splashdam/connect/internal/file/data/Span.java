@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   FIRST+COUNT@SINCE    records that the topic has
- *   FIRST+1@SINCE=HASH   a corrected line, which the user has accepted in place of the record that the topic has
+ *   FIRST+1@SINCE=HASH   a corrected line that the user has accepted, so that the topic keeps another version
  *   0+0@0=HASH           a line that has been rejected
  * </pre>
  *
@@ -23,6 +23,15 @@ record Span(long first, long count, long sinceMs, @Nullable Long hash) {
 
     static Span ofRejected(long hash) {
         return new Span(0, 0, 0, hash);
+    }
+
+    static Span ofAccepted(long hash) {
+        return new Span(0, 1, 0, hash);
+    }
+
+    /** Returns the number of the reading that has delivered the record with an id. */
+    static long readingOf(long id) {
+        return id >>> Integer.SIZE;
     }
 
     /** Parses the result of {@link #toString}. */
@@ -55,7 +64,7 @@ record Span(long first, long count, long sinceMs, @Nullable Long hash) {
 
     /** Returns the number of the reading that has delivered the records. */
     long reading() {
-        return first >>> Integer.SIZE;
+        return readingOf(first);
     }
 
     boolean isContinuedBy(Span next) {

@@ -159,7 +159,8 @@ public final class TableFileSource implements Source {
         return isShorter || TextFileReader.endsWithinLine(file, files.charset());
     }
 
-    private void begin(Kind kind, FileListing listing, SortedMap<String, FilePosition> present, SourceOutput output) {
+    private void begin(Kind kind, FileListing listing, SortedMap<String, FilePosition> present, SourceOutput output)
+            throws IOException {
         var attempt =
                 new Attempt(kind, listing.files().stream().map(DataFile::stamp).toList());
         if (!attempt.equals(lastAttempt)) {

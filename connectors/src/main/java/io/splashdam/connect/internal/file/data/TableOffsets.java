@@ -13,10 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  *                     changing            the topic may not have all rows of these files
  *                     complete SETTINGS   the topic has the rows of these files, in this format
  *   table-revision    the latest change of a mirror since the first complete reading
- *   table-feed       the latest change of a feed. Its topic may have rows that the files do not have
+ *   table-gone        the greatest path of a feed that has been read, and is gone
+ *   table-from        the first file of a feed that the latest reading applies; the files before it had not changed
+ *   table-feed        the latest change of a feed. Its topic may have rows that the files do not have
  * </pre>
  */
 public final class TableOffsets {
@@ -36,6 +41,8 @@ public final class TableOffsets {
     private static final String STATE = "table-state";
     private static final String REVISION = "table-revision";
     private static final String FEED = "table-feed";
+    private static final String GONE = "table-gone";
+    private static final String FROM = "table-from";
     private static final String FIRST = "first";
     private static final String CHANGING = "changing";
 
@@ -47,12 +54,16 @@ public final class TableOffsets {
     private final ForeignOffsets foreign;
     private final FilesPlace place;
     private @Nullable String state;
+    private String gone;
+    private String from;
 
     public TableOffsets(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
         this.complete = "complete " + RecordSettings.describe(files.format(), files.charset());
         this.committed = committed;
         this.state = committed.get(STATE);
+        this.gone = committed.getOrDefault(GONE, "");
+        this.from = committed.getOrDefault(FROM, "");
         this.writer = new WriterId(committed);
         this.foreign = new ForeignOffsets(files, committed, key -> committed.containsKey(STATE) && isOwn(key));
         this.place = new FilesPlace(files, committed);
@@ -197,8 +208,61 @@ public final class TableOffsets {
         }
     }
 
-    /** Called before the first changed row of these files is written. */
-    void onChanging(FileListing listing, SortedMap<String, FilePosition> present, SourceOutput output) {
+    /**
+     * Returns the files whose rows a reading applies. A feed leaves out the unchanged files before the first changed one, because
+     * later files that are gone may have replaced their rows.
+     *
+     * @throws EditedInputException if a file has arrived too late
+     */
+    List<DataFile> filesToRead(FileListing listing, SortedMap<String, FilePosition> present) throws IOException {
+        String latestGone = latestGone(present);
+        if (files.isMirror() || latestGone.isEmpty()) {
+            return List.copyOf(listing.files());
+        }
+        List<DataFile> applied = new ArrayList<>();
+        for (DataFile file : listing.files()) {
+            Content content = contentOf(present.get(file.name()));
+            boolean isRenamed = !positions.containsKey(file.name()) && isOfGoneFile(content, present);
+            boolean isChanged =
+                    content.length() > 0 && !isRenamed && !content.equals(contentOf(positions.get(file.name())));
+            if (isChanged) {
+                files.expectInOrder(file.name(), latestGone);
+            }
+            boolean isInterrupted = !isComplete() && file.name().compareTo(from) >= 0;
+            if (isChanged || isInterrupted || !applied.isEmpty()) {
+                applied.add(file);
+            }
+        }
+        return applied;
+    }
+
+    private boolean isOfGoneFile(Content content, SortedMap<String, FilePosition> present) {
+        return positions.entrySet().stream()
+                .anyMatch(read -> !present.containsKey(read.getKey())
+                        && read.getValue().content().equals(content));
+    }
+
+    /** A file that has been renamed is not gone. */
+    private String latestGone(SortedMap<String, FilePosition> present) {
+        Set<Content> contents =
+                present.values().stream().map(FilePosition::content).collect(Collectors.toSet());
+        Stream<String> names = positions.entrySet().stream()
+                .filter(read ->
+                        !present.containsKey(read.getKey()) && read.getValue().length() > 0)
+                .filter(read -> !contents.contains(read.getValue().content()))
+                .map(Map.Entry::getKey);
+        return names.reduce(gone, (first, second) -> first.compareTo(second) < 0 ? second : first);
+    }
+
+    /** Called before the first changed row of some files is written. */
+    void onChanging(
+            FileListing listing, List<DataFile> applied, SortedMap<String, FilePosition> present, SourceOutput output) {
+        if (!files.isMirror() && !latestGone(present).isEmpty()) {
+            gone = latestGone(present);
+            from = applied.isEmpty() ? from : applied.getFirst().name();
+            output.setOffset(GONE, gone);
+            output.setOffset(FROM, from);
+        }
         if (!isFirstReading()) {
             String revision = revision(present);
             if (revision != null) {

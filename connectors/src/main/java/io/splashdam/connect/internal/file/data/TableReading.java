@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -29,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * deleted before the first scan has ended, so a bad line or a half-written file leaves the table as it is.
  */
 final class TableReading implements AutoCloseable {
-    private static final int BYTES_PER_READ = 64 << 10;
-
     enum Kind {
         /** No file is being written. */
         SETTLED,
@@ -54,6 +53,7 @@ final class TableReading implements AutoCloseable {
     private final Kind kind;
     private final TableOffsets offsets;
     private final TableComparison comparison;
+    private final List<DataFile> applied;
     private final Deque<DataFile> pending;
     private @Nullable DataFileReader reader;
     private Phase phase = Phase.ANNOUNCING;
@@ -65,14 +65,16 @@ final class TableReading implements AutoCloseable {
             SortedMap<String, FilePosition> present,
             Kind kind,
             TableOffsets offsets,
-            TableComparison comparison) {
+            TableComparison comparison)
+            throws IOException {
         this.files = files;
         this.listing = listing;
         this.present = present;
         this.kind = kind;
         this.offsets = offsets;
         this.comparison = comparison;
-        this.pending = new ArrayDeque<>(listing.files());
+        this.applied = offsets.filesToRead(listing, present);
+        this.pending = new ArrayDeque<>(applied);
         comparison.beginAnnouncing();
     }
 
@@ -125,7 +127,7 @@ final class TableReading implements AutoCloseable {
         } else if (hasUnfinishedFile && kind != Kind.APPENDED) {
             phase = Phase.UNFINISHED;
         } else {
-            offsets.onChanging(listing, present, output);
+            offsets.onChanging(listing, applied, present, output);
             phase = Phase.DELETING;
         }
     }
@@ -144,11 +146,13 @@ final class TableReading implements AutoCloseable {
 
     private void delete(SourceOutput output, long maxBytes) {
         // A feed forgets nothing while it has nothing new, so the export after an empty one is not written again.
+        boolean keepsRows = !comparison.hasAnnouncedRows()
+                || applied.size() < listing.files().size();
         boolean isDone = files.isMirror()
                 ? comparison.deleteMissing(offsets.writer().marking(output), maxBytes)
-                : !comparison.hasAnnouncedRows() || comparison.forgetMissing(output, maxBytes);
+                : keepsRows || comparison.forgetMissing(output, maxBytes);
         if (isDone) {
-            pending.addAll(listing.files());
+            pending.addAll(applied);
             phase = Phase.WRITING;
         }
     }
@@ -177,8 +181,9 @@ final class TableReading implements AutoCloseable {
                     new Marks(offsets.writer().id(), null));
         }
         DataFileReader open = reader;
-        Result result =
-                open == null ? Result.CHANGED : open.read(new Rows(file, output), Math.min(maxBytes, BYTES_PER_READ));
+        Result result = open == null
+                ? Result.CHANGED
+                : open.read(new Rows(file, output), Math.min(maxBytes, DataFileReader.BYTES_PER_READ));
         if (open == null || result == Result.CHANGED) {
             phase = Phase.ABANDONED;
         } else if (result != Result.MORE) {

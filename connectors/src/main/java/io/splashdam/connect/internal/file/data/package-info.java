@@ -2,7 +2,7 @@
  * Implements {@code DataFiles}. Depends on {@code file.read}, {@code format} and {@code table}, and recognizes the offsets of {@code file.log}.
  *
  * <pre>
- *   DataFileOptions ─► EventFileSource ── FileComparison: which files were edited ── Export: which records are new ──┐
+ *   DataFileOptions ─► EventFileSource ── FileComparison: which files were edited ── NewLines: which lines are new ──┐
  *                  └─► TableFileSource ── TableReading: which rows have changed ─────────────────────────────────────┴─► DataFileReader
  * </pre>
  *

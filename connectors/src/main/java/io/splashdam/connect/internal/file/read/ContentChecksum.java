@@ -2,6 +2,9 @@ package io.splashdam.connect.internal.file.read;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.ZipException;
@@ -26,20 +29,36 @@ public final class ContentChecksum {
 
     /** Adds the content of a file up to a position. Returns false if the file ends or is damaged before it. */
     public boolean advanceTo(TextFile file, long position) throws IOException {
-        byte[] bytes = new byte[(int) Math.min(BUFFER_BYTES, position - length)];
+        advanceThrough(file, new TreeSet<>(Set.of(Math.max(length, position))), () -> {});
+        return length >= position;
+    }
+
+    /** Adds the content of a file, and runs an action at each of some positions, until the file ends or is damaged. */
+    public void advanceThrough(TextFile file, SortedSet<Long> positions, Runnable action) throws IOException {
+        long end = positions.isEmpty() ? length : positions.getLast();
+        ByteBuffer unread =
+                ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, end - length)).limit(0);
         try {
-            while (length < position) {
-                int read =
-                        file.read(ByteBuffer.wrap(bytes, 0, (int) Math.min(bytes.length, position - length)), length);
-                if (read == 0) {
-                    return false;
+            for (long position : positions) {
+                while (length < position) {
+                    if (!unread.hasRemaining() && !fill(unread, file, end)) {
+                        return;
+                    }
+                    int count = (int) Math.min(unread.remaining(), position - length);
+                    update(unread.array(), unread.position(), count);
+                    unread.position(unread.position() + count);
                 }
-                update(bytes, 0, read);
+                action.run();
             }
-            return true;
         } catch (ZipException e) {
-            return false;
+            // The damage is reported when the records are read.
         }
+    }
+
+    private boolean fill(ByteBuffer buffer, TextFile file, long end) throws IOException {
+        int read = file.read(buffer.clear().limit((int) Math.min(buffer.capacity(), end - length)), length);
+        buffer.position(0).limit(read);
+        return read > 0;
     }
 
     /** Returns the number of bytes that the checksum covers. */

@@ -159,8 +159,12 @@ public final class RecordReader implements AutoCloseable {
             if (text == null || !hasHeader(text, isComplete)) {
                 result = buffer.isChanged() ? Result.CHANGED : Result.END;
             } else {
-                result = read(text, output, sourcePartition, maxBytes, isComplete);
-                keepFingerprint();
+                try {
+                    result = read(text, output, sourcePartition, maxBytes, isComplete);
+                } finally {
+                    // An output can end the reading with an exception. The position then precedes its record.
+                    keepFingerprint();
+                }
             }
             return result == Result.END && isComplete && file.isIncomplete()
                     ? damaged(

@@ -10,9 +10,12 @@ import io.splashdam.connect.internal.format.JsonValues;
 import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.task.Receiver;
 import io.splashdam.streams.engine.remedy.Remedy;
 import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -50,7 +53,7 @@ public final class HttpReceiver implements Receiver {
             throw new IOException("this source needs an HTTP server, but the console is off; add "
                     + Remedy.flagOrJava("--http PORT", "set(\"http\", PORT)"));
         }
-        return new RequestWriter(context, queue);
+        return new RequestWriter(context, queue, new Deliveries(context, InstantSource.system()));
     }
 
     @Override
@@ -91,7 +94,12 @@ public final class HttpReceiver implements Receiver {
         if (immediate != null) {
             respond.accept(immediate);
         } else {
-            enqueue(parse(body, headers.fieldsOf(request.headers())), respond);
+            List<SourceRecord> records = parse(body, headers.fieldsOf(request.headers()));
+            byte[] json = body.json();
+            enqueue(
+                    records,
+                    Deliveries.idOf(name(), senders.deliveryId(request, json), request.headers(), json),
+                    respond);
         }
     }
 
@@ -133,11 +141,15 @@ public final class HttpReceiver implements Receiver {
         }
     }
 
-    private void enqueue(List<SourceRecord> records, Consumer<Page> respond) {
+    private void enqueue(List<SourceRecord> records, @Nullable Digest delivery, Consumer<Page> respond) {
         if (records.isEmpty()) {
             respond.accept(Responses.written(0));
         } else {
-            queue.add(new PendingRequest(records, respond));
+            List<SourceRecord> marked = new ArrayList<>(records);
+            if (delivery != null) {
+                marked.set(0, records.getFirst().with(Deliveries.markOf(delivery)));
+            }
+            queue.add(new PendingRequest(marked, delivery, respond));
             context.pollNow();
         }
     }

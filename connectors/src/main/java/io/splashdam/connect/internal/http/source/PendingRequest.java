@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.http.source;
 
 import io.splashdam.broker.console.Page;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.Digest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -15,13 +16,17 @@ final class PendingRequest {
     final List<SourceRecord> records;
     final Consumer<Page> respond;
 
+    /** Null if the sender has given the delivery no id. */
+    final @Nullable Digest delivery;
+
     /** The memory that the records take. */
     final long bytes;
 
     /** Fails when the request has waited for too long. Completing it cancels the timer, which refers to the records. */
     final CompletableFuture<Boolean> timer = new CompletableFuture<>();
 
-    PendingRequest(List<SourceRecord> records, Consumer<Page> respond) {
+    PendingRequest(List<SourceRecord> records, @Nullable Digest delivery, Consumer<Page> respond) {
+        this.delivery = delivery;
         this.records = records;
         this.respond = respond;
         this.bytes = records.stream()

@@ -4,33 +4,45 @@ import io.splashdam.broker.console.Page;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.task.Receiver;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Passes whole requests to a transaction, and responds to them after its commit. Owned by the thread of the source. */
+/** Passes whole requests to a transaction, each delivery once, and responds to them after its commit. Owned by the thread of the source. */
 final class RequestWriter implements Source {
     private static final String SOURCE_PARTITION = "requests";
 
     private final Receiver.Context context;
     private final RequestQueue queue;
+    private final Deliveries deliveries;
     private List<PendingRequest> taken = List.of();
     private boolean hasOffset;
 
-    RequestWriter(Receiver.Context context, RequestQueue queue) {
+    RequestWriter(Receiver.Context context, RequestQueue queue, Deliveries deliveries) {
         this.context = context;
         this.queue = queue;
+        this.deliveries = deliveries;
     }
 
     @Override
     public boolean poll(SourceOutput output, long maxBytes) {
         taken = queue.take(maxBytes);
+        if (taken.stream().anyMatch(request -> request.delivery != null)) {
+            deliveries.update();
+        }
+        Set<Digest> written = new HashSet<>();
         for (PendingRequest request : taken) {
-            Page refusal = refusal(request);
-            if (refusal == null) {
+            Digest delivery = request.delivery;
+            Page answer = delivery != null && deliveries.contains(delivery)
+                    ? Responses.repeated(request.records.size())
+                    : refusal(request);
+            if (answer == null && (delivery == null || written.add(delivery))) {
                 write(request, output);
-            } else {
-                queue.respond(request, refusal);
+            } else if (answer != null) {
+                queue.respond(request, answer);
                 // If this poll writes nothing, the task would pause although further requests may be waiting.
                 context.pollNow();
             }
@@ -74,5 +86,6 @@ final class RequestWriter implements Source {
     @Override
     public void close() {
         taken.forEach(request -> queue.respond(request, Responses.unknown(context.name())));
+        deliveries.close();
     }
 }

@@ -12,6 +12,10 @@ final class Responses {
         return Page.json(Page.OK, "{\"records\":" + records + "}");
     }
 
+    static Page repeated(int records) {
+        return Page.json(Page.OK, "{\"records\":" + records + ",\"repeated\":true}");
+    }
+
     static Page notWritten(int status, String reason) {
         return Page.error(status, "Nothing was written: " + reason);
     }

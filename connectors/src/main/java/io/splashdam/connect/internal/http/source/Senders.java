@@ -52,6 +52,12 @@ public final class Senders {
         }
     }
 
+    /** Returns the id that the signature scheme gives to a delivery, or null. */
+    @Nullable
+    String deliveryId(Request request, byte[] json) {
+        return signature == null ? null : signature.deliveryId(request.headers(), json);
+    }
+
     /** Returns null if the sender of a request may write, subject to {@link #verifySignature}. May block for seconds. */
     @Nullable
     Page refusal(Request request) {

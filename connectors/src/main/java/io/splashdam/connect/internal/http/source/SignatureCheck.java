@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.access.HttpGuard;
+import io.splashdam.connect.internal.parse.ObjectFields;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -95,7 +96,7 @@ public final class SignatureCheck {
         Claim claim = switch (scheme) {
             case GITHUB -> new Claim("", null, valuesIn(required(headers, "X-Hub-Signature-256"), ",", "sha256="));
             case STRIPE -> ofStripe(required(headers, "Stripe-Signature"));
-            case STANDARD -> ofStandard(headers, headers.apply("svix-signature") == null ? "webhook-" : "svix-");
+            case STANDARD -> ofStandard(headers, familyOf(headers));
         };
         if (bodies.stream().noneMatch(body -> isSigned(claim, body))) {
             throw refusal(
@@ -105,6 +106,31 @@ public final class SignatureCheck {
             throw refusal("the time of the signature is more than " + TOLERANCE_SECONDS
                     + " s from that of the source; sign the request again, or correct the clocks");
         }
+    }
+
+    /** Returns the id that stays the same when the sender repeats a delivery, or null. */
+    @Nullable
+    String deliveryId(Function<String, @Nullable String> headers, byte[] json) {
+        return switch (scheme) {
+            case GITHUB -> headers.apply("X-GitHub-Delivery");
+            case STRIPE -> idOfEvent(json);
+            case STANDARD -> headers.apply(familyOf(headers) + "id");
+        };
+    }
+
+    private static @Nullable String idOfEvent(byte[] json) {
+        var fields = new ObjectFields();
+        boolean isObject = fields.open(json);
+        while (isObject && fields.next()) {
+            if (fields.name().equals("id") && !fields.isEmpty()) {
+                return fields.value();
+            }
+        }
+        return null;
+    }
+
+    private static String familyOf(Function<String, @Nullable String> headers) {
+        return headers.apply("svix-signature") == null ? "webhook-" : "svix-";
     }
 
     private static Claim ofStripe(String header) {

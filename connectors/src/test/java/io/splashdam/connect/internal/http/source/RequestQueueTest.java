@@ -15,7 +15,7 @@ class RequestQueueTest {
 
     private static CompletableFuture<Page> add(RequestQueue queue, int bytes) {
         var response = new CompletableFuture<Page>();
-        queue.add(new PendingRequest(List.of(SourceRecord.of(null, new byte[bytes])), response::complete));
+        queue.add(new PendingRequest(List.of(SourceRecord.of(null, new byte[bytes])), null, response::complete));
         return response;
     }
 

@@ -1,0 +1,220 @@
+package io.splashdam.connect.internal.file.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.failure.Printable;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.DigestTable;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.streams.engine.source.LineHeader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares unread lines of a feed with its known events, and passes nothing on. The lines of one file count as known for the next
+ * file. Owned by one thread.
+ */
+final class FeedCheck implements AutoCloseable {
+    private static final int MAX_SHOWN_LINES = 3;
+    private static final int MAX_SHOWN_CHARS = 160;
+
+    private final DataFileOptions files;
+    private final EventOffsets offsets;
+    private final KnownEvents known;
+    private final LongConsumer correctedLines;
+    private final DigestTable ahead = new DigestTable(KnownEvents.COLUMNS);
+
+    /** Stands for the readings that have not begun. It counts down from a number that no reading has. */
+    private long futureReading = Integer.MAX_VALUE;
+
+    /**
+     * Holds the reason for which a file cannot be read, without a final period. At most one is set.
+     *
+     * @param edit needs one of the commands that replace or keep records
+     * @param doubt needs a declaration of the id
+     */
+    record Finding(@Nullable String edit, @Nullable String doubt) {
+        /** Returns normally if the file can be read. */
+        void expectNone(DataFileOptions files) throws IOException {
+            if (doubt != null) {
+                throw EventIds.question(doubt);
+            }
+            if (edit != null) {
+                throw ForeignOffsets.failure(files, List.of(edit));
+            }
+        }
+    }
+
+    /** @param correctedLines receives the content of each line that corrects an event */
+    FeedCheck(DataFileOptions files, EventOffsets offsets, KnownEvents known, LongConsumer correctedLines) {
+        this.files = files;
+        this.offsets = offsets;
+        this.known = known;
+        this.correctedLines = correctedLines;
+    }
+
+    /**
+     * Examines all that the source would read of a file.
+     *
+     * @throws RetriableFailure if the file is rewritten meanwhile
+     */
+    Finding check(DataFile file, boolean isOverwritten) throws IOException {
+        Reading reading = offsets.readingOf(file.name());
+        FilePosition position = offsets.of(file.name());
+        boolean continues = reading != null && !isOverwritten;
+        try (Lines lines =
+                new Lines(file, continues ? Objects.requireNonNull(reading).number() : futureReading--)) {
+            DataFileReader.readAll(
+                    files, file, position == null || isOverwritten ? FilePosition.unread(file) : position, lines);
+            if (!known.hasIds()) {
+                return new Finding(null, isOverwritten && lines.newCount > 0 ? lacksIds(file) : lines.repetition());
+            }
+            if (lines.doubt != null) {
+                return new Finding(null, lines.doubt);
+            }
+            long missing = reading != null && isOverwritten && lines.newCount > 0 ? known.missingOf(reading) : 0;
+            if (missing > 0) {
+                return new Finding(
+                        file.name() + " was overwritten, and the topic no longer has " + missing
+                                + " of the records that the file"
+                                + " held, or has them without this id. Those that the file still holds would count as new",
+                        null);
+            }
+            return new Finding(lines.correctedCount == 0 ? null : lines.describeCorrections(), null);
+        }
+    }
+
+    private static String lacksIds(DataFile file) {
+        return file.name() + " was overwritten, and its lines have no ids";
+    }
+
+    /** Receives the lines of one file. */
+    private final class Lines implements Consumer<SourceRecord>, AutoCloseable {
+        private final DataFile file;
+        private final long reading;
+
+        /** The first corrections, by the marks of the records that they correct. */
+        private final List<Map.Entry<Long, SourceRecord>> shown = new ArrayList<>();
+
+        private final DigestTable keys = new DigestTable(0);
+        private long newCount;
+        private long knownCount;
+        private long correctedCount;
+        private @Nullable String doubt;
+        private @Nullable String repeatedKey;
+        private boolean hasUniqueKeys = true;
+
+        Lines(DataFile file, long reading) {
+            this.file = file;
+            this.reading = reading;
+        }
+
+        @Override
+        public void accept(SourceRecord record) {
+            switch (known.judge(record, reading, ahead)) {
+                case NEW -> onNew(record);
+                case KNOWN -> knownCount++;
+                case CORRECTED -> onCorrected(record);
+                case REPEATS_ID -> doubt(record, "has the id of an earlier line of this file");
+                case LACKS_ID -> {
+                    // With a declared id, the source rejects the line.
+                    if (!files.ids().isDeclared()) {
+                        doubt(record, "has no id, although earlier lines have one");
+                    }
+                }
+            }
+        }
+
+        private void onNew(SourceRecord record) {
+            newCount++;
+            if (known.hasIds()) {
+                known.addTo(ahead, reading << Integer.SIZE);
+            } else if (known.hasLine()) {
+                doubt(record, "equals a line of an earlier file, and has no id");
+            } else if (hasUniqueKeys) {
+                hasUniqueKeys = known.addKey(record, keys);
+                if (repeatedKey == null && hasUniqueKeys && known.hasUniqueKey(record)) {
+                    repeatedKey = placeOf(record)
+                            + " has the key of a line of an earlier file, no key has occurred twice so far,"
+                            + " and the lines have no ids";
+                }
+            }
+        }
+
+        private void onCorrected(SourceRecord record) {
+            correctedLines.accept(known.line().content());
+            if (correctedCount++ < MAX_SHOWN_LINES) {
+                shown.add(Map.entry(known.knownMark(), record));
+            }
+        }
+
+        private void doubt(SourceRecord record, String problem) {
+            doubt = doubt != null ? doubt : placeOf(record) + " " + problem;
+        }
+
+        /** Describes a line without an id that may repeat an earlier event. Returns null if there is none. */
+        @Nullable
+        String repetition() {
+            return doubt != null ? doubt : hasUniqueKeys ? repeatedKey : null;
+        }
+
+        private String placeOf(SourceRecord record) {
+            return file.name() + " " + lineOf(record);
+        }
+
+        /** Reads the topic, because the index has only hashes. */
+        String describeCorrections() {
+            Set<Long> marks = shown.stream().map(Map.Entry::getKey).collect(Collectors.toSet());
+            Map<Long, SourceRecord> stored = new HashMap<>();
+            files.context().history().read(0, record -> {
+                if (marks.contains(offsets.markOf(record))) {
+                    stored.put(offsets.markOf(record), record);
+                }
+                return stored.size() < marks.size();
+            });
+            String examples = shown.stream()
+                    .map(each -> describe(each.getValue(), stored.get(each.getKey())))
+                    .collect(Collectors.joining("; "));
+            String hint = knownCount > 0 || correctedCount == 1
+                    ? ""
+                    : ". No known line is unchanged: if a column differs in each export, name it in ignore"
+                            + PipelineRemedies.inJava("ignoring") + ", and if these are other events, declare id"
+                            + PipelineRemedies.inJava("identifiedBy, withoutIds");
+            return file.name() + " corrects " + correctedCount + (correctedCount == 1 ? " event (" : " events (")
+                    + examples + hint + ")";
+        }
+
+        private String describe(SourceRecord correction, @Nullable SourceRecord stored) {
+            List<String> differences = stored == null ? List.of() : known.line().differences(stored, correction);
+            String text = stored == null || differences.isEmpty()
+                    ? "is " + new String(Objects.requireNonNull(correction.value()), UTF_8)
+                    : "changes " + String.join(", ", differences);
+            String shortened = text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "…" : text;
+            return lineOf(correction) + " " + Printable.line(shortened);
+        }
+
+        @Override
+        public void close() {
+            keys.close();
+        }
+    }
+
+    private static String lineOf(SourceRecord record) {
+        return String.valueOf(LineHeader.describe(LineHeader.find(record.headers())))
+                .replaceFirst(".* (line|row) ", "$1 ");
+    }
+
+    @Override
+    public void close() {
+        ahead.close();
+    }
+}

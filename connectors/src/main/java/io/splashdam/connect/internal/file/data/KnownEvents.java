@@ -1,0 +1,285 @@
+package io.splashdam.connect.internal.file.data;
+
+import io.splashdam.connect.internal.file.read.ContentChecksum;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.Digest;
+import io.splashdam.pipeline.internal.index.DigestTable;
+import io.splashdam.pipeline.internal.index.Digester;
+import io.splashdam.pipeline.internal.index.IndexedHistory;
+import java.util.BitSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows the events that a feed has delivered. It is derived from the topic, and is kept between runs. Owned by one thread.
+ *
+ * <p>If the lines have ids, it maps each id to the content and the mark of its line. Otherwise it only has the lines and their keys, so
+ * that the source can ask when one of them returns.
+ */
+final class KnownEvents implements AutoCloseable {
+    private static final int CONTENT = 0;
+    private static final int MARK = 1;
+    static final int COLUMNS = 2;
+
+    /** These entries stand for facts about all lines. */
+    private static final Digest HAS_NO_IDS = Digest.of(0, 1);
+
+    private static final Digest KEYS_REPEAT = Digest.of(0, 2);
+
+    /** An index of a service is built again without the expired records when it has at least this size, and has doubled. */
+    private static final long MIN_OUTGROWN_SIZE = 1 << 20;
+
+    /** Says what a line is. */
+    enum Verdict {
+        NEW,
+        /** The topic has the line, or the user has chosen to keep another version of it. */
+        KNOWN,
+        /** The topic has another line with this id. */
+        CORRECTED,
+        /** The line has no id, although the other lines have one. */
+        LACKS_ID,
+        /** Its file has had this id before, so an undeclared column {@code id} may not identify events. */
+        REPEATS_ID
+    }
+
+    private final DataFileOptions files;
+    private final EventOffsets offsets;
+    private final LineDigests line;
+    private final Digester digester = new Digester();
+    private final Set<Long> accepted;
+    private final @Nullable IndexedHistory store;
+    private final String beginning;
+    private final DigestTable table;
+    private final long builtSize;
+
+    /** The number of entries that say how many records of a reading are missing. */
+    private long missingCount;
+
+    private boolean hasIds = true;
+    private boolean mayBeKept;
+    private @Nullable Digest id;
+    private long knownMark;
+
+    /** @param isOfSource false for a review, which returns a kept index as it was, and keeps no new one */
+    KnownEvents(DataFileOptions files, EventOffsets offsets, boolean isOfSource) {
+        this.files = files;
+        this.offsets = offsets;
+        this.line = files.lineDigests();
+        this.accepted = offsets.acceptedLines();
+        this.store =
+                files.context().history() instanceof IndexedHistory indexed && !offsets.isRereading() ? indexed : null;
+        this.beginning = store == null ? "" : store.beginning();
+        DigestTable kept = store == null ? null : store.directory().take(label(), COLUMNS);
+        this.table = kept != null
+                ? kept
+                : store != null && isOfSource ? store.directory().create(COLUMNS) : new DigestTable(COLUMNS);
+        if (kept != null) {
+            hasIds = table.find(HAS_NO_IDS) == DigestTable.MISSING;
+        } else {
+            readTopic();
+        }
+        this.mayBeKept = kept != null || isOfSource;
+        this.builtSize = table.size();
+    }
+
+    private String label() {
+        return String.join(
+                "\n",
+                "events 1",
+                offsets.version(),
+                beginning,
+                files.ids().toString(),
+                files.format().key(),
+                files.fileNameField());
+    }
+
+    private void readTopic() {
+        RecordIds held = new RecordIds(offsets.readings().stream()
+                .flatMap(reading -> reading.held().stream())
+                .toList());
+        BitSet found = new BitSet();
+        readTopic(held, found);
+        if (!hasIds) {
+            readTopic(held, found);
+        }
+        for (Reading reading : offsets.readings()) {
+            long count = held.countMissing(new RecordIds(reading.held()), found);
+            if (count > 0) {
+                table.set(table.add(missingKeyOf(reading)), CONTENT, count);
+                missingCount++;
+            }
+        }
+    }
+
+    /** Ends as soon as it turns out that the lines have no ids. */
+    private void readTopic(RecordIds held, BitSet found) {
+        boolean hadIds = hasIds;
+        files.context().history().read(0, record -> {
+            long mark = offsets.markOf(record);
+            if (mark >= 0 && offsets.isCurrent(mark) && addStored(record, mark) && held.indexOf(mark) >= 0) {
+                found.set(Math.toIntExact(held.indexOf(mark)));
+            }
+            return hasIds == hadIds;
+        });
+    }
+
+    /** Returns false if a later line cannot be compared with this record. */
+    private boolean addStored(SourceRecord record, long mark) {
+        id = line.read(record);
+        long slot = hasIds && id != null ? table.find(id) : DigestTable.MISSING;
+        long other = slot == DigestTable.MISSING ? -1 : table.get(slot, MARK);
+        boolean contradicts = other >= 0
+                && other != mark
+                && (Span.readingOf(other) == Span.readingOf(mark) || table.get(slot, CONTENT) != line.content());
+        if (hasIds && !files.ids().isDeclared() && (id == null || contradicts)) {
+            giveUpIds();
+            return false;
+        }
+        if (other < mark) {
+            add(record, mark);
+        }
+        return id != null || !hasIds;
+    }
+
+    /** Forgets all events, and knows only lines and keys from now on. */
+    void giveUpIds() {
+        table.close();
+        table.add(HAS_NO_IDS);
+        hasIds = false;
+    }
+
+    /** Returns false if the source has no declared id, and its lines have none either. */
+    boolean hasIds() {
+        return hasIds;
+    }
+
+    /** Returns the number of records that the file of a reading holds, and that no line can be compared with. */
+    long missingOf(Reading reading) {
+        long slot = table.find(missingKeyOf(reading));
+        return slot == DigestTable.MISSING ? 0 : table.get(slot, CONTENT);
+    }
+
+    private static Digest missingKeyOf(Reading reading) {
+        return Digest.of(reading.number(), 3);
+    }
+
+    /**
+     * Examines a line.
+     *
+     * @param reading the number of the reading of its file
+     * @param ahead further events, which the topic does not have yet
+     */
+    Verdict judge(SourceRecord record, long reading, @Nullable DigestTable ahead) {
+        id = line.read(record);
+        if (id == null && hasIds && !files.ids().isDeclared() && isEmpty(ahead)) {
+            giveUpIds();
+        }
+        if (!hasIds) {
+            return Verdict.NEW;
+        }
+        if (id == null) {
+            return Verdict.LACKS_ID;
+        }
+        long slot = table.find(id);
+        if (slot != DigestTable.MISSING || ahead == null) {
+            return compare(record, reading, table, slot);
+        }
+        return compare(record, reading, ahead, ahead.find(id));
+    }
+
+    private boolean isEmpty(@Nullable DigestTable ahead) {
+        return table.size() == missingCount && (ahead == null || ahead.size() == 0);
+    }
+
+    private Verdict compare(SourceRecord record, long reading, DigestTable events, long slot) {
+        if (slot == DigestTable.MISSING) {
+            return Verdict.NEW;
+        }
+        knownMark = events.get(slot, MARK);
+        if (!files.ids().isDeclared() && Span.readingOf(knownMark) == reading) {
+            return Verdict.REPEATS_ID;
+        }
+        boolean isKnown = events.get(slot, CONTENT) == line.content()
+                || accepted.contains(line.content())
+                || accepted.contains(ContentChecksum.hash(record.value()));
+        return isKnown ? Verdict.KNOWN : Verdict.CORRECTED;
+    }
+
+    /** Returns the digests of the line that was judged last. */
+    LineDigests line() {
+        return line;
+    }
+
+    /** Returns the id of the line that was judged last. */
+    @Nullable
+    Digest id() {
+        return id;
+    }
+
+    /** Returns the mark of the record that has the id of the line that was judged last. */
+    long knownMark() {
+        return knownMark;
+    }
+
+    /** Notes that the topic has got the line that was judged last. */
+    void add(SourceRecord record, long mark) {
+        if (hasIds) {
+            addTo(table, mark);
+            return;
+        }
+        table.add(Digest.of(line.content(), 0));
+        if (table.find(KEYS_REPEAT) == DigestTable.MISSING && !addKey(record, table)) {
+            table.add(KEYS_REPEAT);
+        }
+    }
+
+    /** Adds the event that was judged last to a table. */
+    void addTo(DigestTable events, long mark) {
+        if (id != null) {
+            long slot = events.add(id);
+            events.set(slot, CONTENT, line.content());
+            events.set(slot, MARK, mark);
+        }
+    }
+
+    /** Adds the key of a record to a table. Returns false if it has none, or the table has it already. */
+    boolean addKey(SourceRecord record, DigestTable keys) {
+        long size = keys.size();
+        if (record.key() != null) {
+            keys.add(digester.add(record.key()).finish());
+        }
+        return keys.size() > size;
+    }
+
+    /** Returns true if lines have no ids, and the topic has one that equals the line that was judged last. */
+    boolean hasLine() {
+        return table.find(Digest.of(line.content(), 0)) != DigestTable.MISSING;
+    }
+
+    /** Returns true if lines have no ids, the topic has the key of a record, and no key occurs twice in it. */
+    boolean hasUniqueKey(SourceRecord record) {
+        return table.find(KEYS_REPEAT) == DigestTable.MISSING
+                && table.find(digester.add(record.key()).finish()) != DigestTable.MISSING;
+    }
+
+    /** Returns true if the index should be built again, because it may mostly consist of records that have expired. */
+    boolean isOutgrown() {
+        return store != null
+                && table.size() > Math.max(MIN_OUTGROWN_SIZE, 2 * builtSize)
+                && !beginning.equals(store.beginning());
+    }
+
+    /** Lets {@link #close} delete the index. */
+    void discard() {
+        mayBeKept = false;
+    }
+
+    /** Keeps the index for the present offsets. It is used again only if these have been committed. */
+    @Override
+    public void close() {
+        if (store != null && mayBeKept && !offsets.version().isEmpty()) {
+            store.directory().keep(label(), table);
+        }
+        table.close();
+    }
+}

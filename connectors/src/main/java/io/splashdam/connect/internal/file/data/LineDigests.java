@@ -1,0 +1,203 @@
+package io.splashdam.connect.internal.file.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.connect.format.FileFormat;
+import io.splashdam.connect.internal.parse.Keys;
+import io.splashdam.connect.internal.parse.ObjectFields;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.Digest;
+import io.splashdam.pipeline.internal.index.Digester;
+import io.splashdam.streams.serde.FieldNames;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reduces a line to the digest of its id and a hash of its content. The order of columns, the spelling of their names and empty
+ * fields do not count. Owned by one thread.
+ */
+public final class LineDigests {
+    private static final int OTHER = -1;
+    private static final int IGNORED = -2;
+
+    /** The names of further fields are examined for each line, so that objects whose names are data need no more memory. */
+    private static final int MAX_KNOWN_COLUMNS = 1024;
+
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    /** @param role the index among the columns of the id, or one of the constants */
+    // Instances are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Column(byte[] name, long nameHash, int role) {}
+
+    private final EventIds.Rule rule;
+    private final boolean hasFields;
+    private final List<String> idNames;
+    private final Set<String> ignoredNames = new HashSet<>();
+
+    /** The index of the column of the id that is also the key, which can be a path; or -1. */
+    private final int keyIndex;
+
+    private final ObjectFields fields = new ObjectFields();
+    private final Digester digester = new Digester();
+
+    /** The columns of the last line, by their places. */
+    private final List<Column> columns = new ArrayList<>();
+
+    private final byte[] @Nullable [] idParts;
+    private long content;
+    private long wholeHigh;
+    private long wholeLow;
+
+    /** @param fileNameField is ignored, because a line is the same event in any file */
+    public LineDigests(EventIds ids, FileFormat format, @Nullable String fileNameField) {
+        this.rule = ids.rule();
+        this.hasFields = DataFileOptions.hasFields(format);
+        this.idNames = ids.columns().stream().map(FieldNames::simplify).toList();
+        this.keyIndex = format.key() == null ? -1 : ids.columns().indexOf(format.key());
+        this.idParts = new byte[idNames.size()][];
+        Stream.concat(ids.ignored().stream(), Stream.ofNullable(fileNameField))
+                .forEach(name -> ignoredNames.add(FieldNames.simplify(name)));
+    }
+
+    /** Returns the id of a line for a comparison with other lines of the same source, or null if it has none. */
+    public byte @Nullable [] idOf(SourceRecord record) {
+        // Without ids, no two lines are the same event.
+        Digest id = rule == EventIds.Rule.NONE ? new Digest(0, ++wholeLow) : read(record);
+        return id == null
+                ? null
+                : ByteBuffer.allocate(2 * Long.BYTES)
+                        .putLong(id.high())
+                        .putLong(id.low())
+                        .array();
+    }
+
+    /** Examines a line. Returns the digest of its id, or null if it has none. */
+    @Nullable
+    Digest read(SourceRecord record) {
+        byte[] value = Objects.requireNonNullElse(record.value(), new byte[0]);
+        Arrays.fill(idParts, null);
+        content = 0;
+        wholeHigh = 0;
+        wholeLow = 0;
+        if (hasFields && fields.open(value)) {
+            for (int place = 0; fields.next(); place++) {
+                readField(value, columnAt(place, value));
+            }
+        } else {
+            addContent(0, value, 0, value.length);
+        }
+        return rule == EventIds.Rule.WHOLE_LINE ? new Digest(wholeHigh, wholeLow) : idOfParts(record.key());
+    }
+
+    /** Returns the hash of the line that was read last. */
+    long content() {
+        return content;
+    }
+
+    private Column columnAt(int place, byte[] object) {
+        Column known = place < columns.size() ? columns.get(place) : null;
+        if (known != null
+                && Arrays.equals(known.name(), 0, known.name().length, object, fields.nameFrom(), fields.nameTo())) {
+            return known;
+        }
+        String name = FieldNames.simplify(fields.name());
+        int role = idNames.contains(name) ? idNames.indexOf(name) : ignoredNames.contains(name) ? IGNORED : OTHER;
+        byte[] simplified = name.getBytes(UTF_8);
+        var column = new Column(
+                Arrays.copyOfRange(object, fields.nameFrom(), fields.nameTo()),
+                hash(0, simplified, 0, simplified.length),
+                role);
+        if (known != null) {
+            columns.set(place, column);
+        } else if (place < MAX_KNOWN_COLUMNS) {
+            columns.add(column);
+        }
+        return column;
+    }
+
+    private void readField(byte[] object, Column column) {
+        if (column.role() == IGNORED || fields.isEmpty()) {
+            return;
+        }
+        if (column.role() == OTHER) {
+            addContent(column.nameHash(), object, fields.valueFrom(), fields.valueTo());
+        } else {
+            // pandas writes the id 17 as 17.0 if its column has a null.
+            byte[] part = Keys.ofUnquoted(fields.value()).getBytes(UTF_8);
+            idParts[column.role()] = part;
+            addContent(column.nameHash(), part, 0, part.length);
+        }
+    }
+
+    /** Sums do not depend on the order of the columns. */
+    private void addContent(long nameHash, byte[] bytes, int from, int to) {
+        content += hash(nameHash, bytes, from, to);
+        if (rule == EventIds.Rule.WHOLE_LINE) {
+            Digest field = digester.add(nameHash).add(bytes, from, to - from).finish();
+            wholeHigh += field.high();
+            wholeLow += field.low();
+        }
+    }
+
+    private static long hash(long seed, byte[] bytes, int from, int to) {
+        long hash = seed + to - from;
+        for (int i = from; i < to; i++) {
+            hash = (hash ^ (bytes[i] & 0xff)) * FNV_PRIME;
+        }
+        return Digest.mix(hash);
+    }
+
+    private @Nullable Digest idOfParts(byte @Nullable [] key) {
+        if (keyIndex >= 0 && idParts[keyIndex] == null && key != null && key.length > 0) {
+            idParts[keyIndex] = key;
+        }
+        for (byte[] part : idParts) {
+            if (part == null) {
+                return null;
+            }
+        }
+        for (byte[] part : idParts) {
+            digester.add(part);
+        }
+        return digester.finish();
+    }
+
+    /** Describes the fields in which two lines differ, such as {@code cents from 1000 to 1500}. */
+    List<String> differences(SourceRecord before, SourceRecord after) {
+        Map<String, Map.Entry<String, String>> old = fieldsOf(before);
+        Map<String, Map.Entry<String, String>> now = fieldsOf(after);
+        Map<String, Map.Entry<String, String>> all = new LinkedHashMap<>(now);
+        old.forEach(all::putIfAbsent);
+        List<String> differences = new ArrayList<>();
+        all.forEach((name, field) -> {
+            String from = old.containsKey(name) ? old.get(name).getValue() : "nothing";
+            String to = now.containsKey(name) ? now.get(name).getValue() : "nothing";
+            if (!from.equals(to)) {
+                differences.add(field.getKey() + " from " + from + " to " + to);
+            }
+        });
+        return differences;
+    }
+
+    private Map<String, Map.Entry<String, String>> fieldsOf(SourceRecord record) {
+        Map<String, Map.Entry<String, String>> found = new LinkedHashMap<>();
+        boolean isObject = fields.open(Objects.requireNonNullElse(record.value(), new byte[0]));
+        while (isObject && fields.next()) {
+            String name = FieldNames.simplify(fields.name());
+            if (!fields.isEmpty() && !ignoredNames.contains(name)) {
+                found.put(name, Map.entry(fields.name(), fields.value()));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,207 @@
+package io.splashdam.connect.internal.file.data;
+
+import io.splashdam.connect.internal.file.data.KnownEvents.Verdict;
+import io.splashdam.connect.internal.file.read.ContentChecksum;
+import io.splashdam.pipeline.connector.SourceOutput;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.streams.engine.source.LineHeader;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes on the lines of data files that are new events, and notes all lines in the {@link Reading} of their file. Owned by the thread
+ * of the source.
+ *
+ * <p>A file whose ids are all new is parsed once. Before the first line is skipped, a {@link FeedCheck} examines the rest of the file. So
+ * nothing is skipped in a file about which the source has a question.
+ */
+final class NewLines implements AutoCloseable {
+    private final DataFileOptions files;
+    private final EventOffsets offsets;
+    private @Nullable KnownEvents known;
+
+    /** Null unless the files are read again. */
+    private @Nullable LatestLines latest;
+
+    private boolean isCheckDue;
+    private boolean isChecked;
+
+    /** True if the first row of the open file has been skipped, and no other row has taken its place. */
+    private boolean lacksFirstRow;
+
+    /** The lines that the open file had before it was overwritten, and that have been rejected. */
+    private Set<Long> rejected = Set.of();
+
+    /** Ends the reading of a file before a line that may not be new. The file has to be {@linkplain #admit admitted} again. */
+    static final class UncheckedLine extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        UncheckedLine() {
+            super(null, null, false, false);
+        }
+    }
+
+    NewLines(DataFileOptions files, EventOffsets offsets) {
+        this.files = files;
+        this.offsets = offsets;
+    }
+
+    /** Returns true if {@link #admit} may read the topic. */
+    boolean needsHistory(DataFile file, boolean isOverwritten) {
+        if (!offsets.comparesLines(file.name(), isOverwritten)) {
+            return false;
+        }
+        // A check that finds a correction reads the corrected record.
+        return known == null || isCheckDue || isOverwritten || (isUnread(file) && known.isOutgrown());
+    }
+
+    private boolean isUnread(DataFile file) {
+        Reading reading = offsets.readingOf(file.name());
+        return reading == null || reading.isEmpty();
+    }
+
+    /**
+     * Called before a file is opened. Changes no offset.
+     *
+     * @param mayReadTopic the result of {@link #needsHistory}
+     * @throws EditedInputException if the user has to decide about its lines
+     */
+    void admit(DataFile file, boolean isOverwritten, FileListing listing, boolean mayReadTopic) throws IOException {
+        boolean compares = offsets.comparesLines(file.name(), isOverwritten);
+        if (known != null && (!compares || (mayReadTopic && known.isOutgrown()))) {
+            known.discard();
+            close();
+        }
+        isChecked = false;
+        lacksFirstRow = false;
+        if (!compares) {
+            return;
+        }
+        KnownEvents events = known != null ? known : open(listing);
+        if (isCheckDue || isOverwritten || (!events.hasIds() && isUnread(file))) {
+            try (FeedCheck check = new FeedCheck(files, offsets, events, any -> {})) {
+                isCheckDue = false;
+                check.check(file, isOverwritten).expectNone(files);
+            }
+            isChecked = true;
+        }
+    }
+
+    private KnownEvents open(FileListing listing) throws IOException {
+        if (offsets.isRereading()) {
+            latest = new LatestLines(files, offsets.rereadFiles(listing));
+            if (latest.doubt() instanceof String doubt && offsets.rereadNeedsIds()) {
+                throw EventIds.question(doubt);
+            }
+        }
+        KnownEvents events = new KnownEvents(files, offsets, true);
+        known = events;
+        if (latest != null && latest.doubt() != null && events.hasIds()) {
+            events.giveUpIds();
+        }
+        return events;
+    }
+
+    /** Returns the output for some lines of the file that was admitted last. */
+    SourceOutput outputOf(Reading reading, boolean isFirstCall, SourceOutput target) {
+        if (isFirstCall) {
+            rejected = known == null ? Set.of() : offsets.rejectedBefore(reading);
+        }
+        offsets.changeVersion(known != null);
+        return new Output(reading, target);
+    }
+
+    private final class Output implements SourceOutput {
+        private final Reading reading;
+        private final SourceOutput target;
+
+        Output(Reading reading, SourceOutput target) {
+            this.reading = reading;
+            this.target = target;
+        }
+
+        @Override
+        public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
+            KnownEvents events = known;
+            if (events == null) {
+                return deliver(sourcePartition, record, place);
+            }
+            Verdict verdict = events.judge(record, reading.number(), null);
+            lacksFirstRow |= isFirstRow(record);
+            if (latest != null && latest.isOutdated(events.id(), events.line().content())) {
+                reading.onSkipped();
+            } else if (verdict == Verdict.NEW) {
+                long mark = reading.nextId();
+                if (!deliver(sourcePartition, record, place)) {
+                    return false;
+                }
+                events.add(record, mark);
+            } else if (verdict == Verdict.KNOWN && (isChecked || files.ids().isDeclared())) {
+                reading.onRepeated(events.knownMark());
+            } else if (verdict == Verdict.LACKS_ID && files.ids().isDeclared()) {
+                String reason =
+                        "lacks a value of id=" + String.join(",", files.ids().columns());
+                reject(sourcePartition, place.get(), Objects.requireNonNull(record.value()), reason);
+            } else {
+                isCheckDue = true;
+                throw new UncheckedLine();
+            }
+            return true;
+        }
+
+        private boolean deliver(String sourcePartition, SourceRecord record, Supplier<String> place) {
+            boolean wasRefused = !rejected.isEmpty() && rejected.contains(ContentChecksum.hash(record.value()));
+            if (!wasRefused && target.offer(sourcePartition, lacksFirstRow ? asFirstRow(record) : record, place)) {
+                reading.onDelivered();
+                lacksFirstRow = false;
+                return true;
+            }
+            reading.add(Span.ofRejected(ContentChecksum.hash(record.value())));
+            return false;
+        }
+
+        @Override
+        public void reject(String sourcePartition, String place, byte[] bytes, String reason) {
+            long hash = ContentChecksum.hash(bytes);
+            // Damage has no bytes by which it could be recognized.
+            if (bytes.length == 0 || !rejected.contains(hash)) {
+                target.reject(sourcePartition, place, bytes, reason);
+            }
+            if (bytes.length > 0) {
+                reading.add(Span.ofRejected(hash));
+            }
+        }
+
+        @Override
+        public void setOffset(String sourcePartition, @Nullable String offset) {
+            target.setOffset(sourcePartition, offset);
+        }
+    }
+
+    private static boolean isFirstRow(SourceRecord record) {
+        return LineHeader.find(record.headers()) instanceof Header line && LineHeader.isFirstRow(line);
+    }
+
+    /** Readers compare the columns of a file with their classes at its first row. */
+    private static SourceRecord asFirstRow(SourceRecord record) {
+        List<Header> headers = record.headers().stream()
+                .map(header -> LineHeader.isFirstRow(header) ? header : LineHeader.asFirstRow(header))
+                .toList();
+        return new SourceRecord(record.partition(), record.timestampMs(), record.key(), record.value(), headers);
+    }
+
+    /** Releases the index. The next file that needs it opens it again. */
+    @Override
+    public void close() {
+        try (KnownEvents _ = known;
+                LatestLines _ = latest) {
+            known = null;
+            latest = null;
+        }
+    }
+}
