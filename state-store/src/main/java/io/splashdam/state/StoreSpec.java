@@ -45,6 +45,11 @@ public record StoreSpec(
         return new StoreSpec(name, layout, isLogged, shape, changelogConfig, chosen, sourceTopic, storedName);
     }
 
+    /** Returns a copy with another shape. */
+    public StoreSpec withShape(StoreShape other) {
+        return new StoreSpec(name, layout, isLogged, other, changelogConfig, type, sourceTopic, storedName);
+    }
+
     /** Returns a copy whose values have headers. Versioned stores do not support them, and remain unchanged. */
     public StoreSpec withHeaders() {
         return shape.kind() == StoreShape.Kind.VERSIONED

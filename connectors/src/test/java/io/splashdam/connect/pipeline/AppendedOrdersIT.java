@@ -73,7 +73,7 @@ class AppendedOrdersIT {
                                 .withTimestampExtractor((record, previous) ->
                                         ((Order) record.value()).time().toEpochMilli()))
                 .groupByKey()
-                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofDays(1), Duration.ZERO))
                 .count()
                 .toStream((window, count) -> window.key())
                 .toTable(Materialized.as("latest"))

@@ -123,7 +123,7 @@ class AwaitedSnapshotsIT {
                         builder -> builder.withTypes(Order.class).stream(
                                         "orders", Consumed.of(Order.class).withEventTime(Order::at))
                                 .groupByKey()
-                                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(30)))
+                                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMinutes(30), Duration.ZERO))
                                 .count()
                                 .toStream((shop, count) ->
                                         shop.key() + shop.window().start())

@@ -601,7 +601,7 @@ class ReplayedJoinsIT {
         return prices(
                 "direct",
                 joined -> joined.groupBy((id, price) -> "all")
-                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofDays(1)))
+                        .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofDays(1), Duration.ZERO))
                         .count()
                         .toStream((window, count) ->
                                 window.window().startTime().toString().substring(8, 10))

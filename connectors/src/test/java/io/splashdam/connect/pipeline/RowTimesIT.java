@@ -100,7 +100,7 @@ class RowTimesIT extends SnapshotFixture {
         Path refunds = Files.writeString(directory.resolve("refunds.csv"), "id,at,note\n");
         var plain = Consumed.of(Event.class);
         var old = plain.withEventTime(Event::at);
-        var windows = TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1));
+        var windows = TimeWindows.ofSizeAndGrace(Duration.ofSeconds(1), Duration.ZERO);
         PipelineBuilder definition = Pipeline.builder("books")
                 .source("refunds", LogFiles.of(refunds).as(CsvLines.of("id")))
                 .source("raw", LogFiles.of(orders).as(CsvLines.of("id")))

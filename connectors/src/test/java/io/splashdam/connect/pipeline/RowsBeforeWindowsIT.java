@@ -80,7 +80,7 @@ class RowsBeforeWindowsIT extends SnapshotFixture {
 
     private static KTable<String, Event> throughWindows(KStream<String, Event> rows) {
         return rows.groupBy((id, row) -> "all")
-                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(10)))
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofMillis(10), Duration.ZERO))
                 .reduce((a, b) -> b)
                 .toStream((window, row) -> window.key())
                 .toTable();

@@ -170,7 +170,7 @@ class UnsortedFilesIT {
                                     }
                                 })
                                 .groupByKey()
-                                .windowedBy(CalendarWindows.days(OSLO))
+                                .windowedBy(CalendarWindows.days(OSLO).withGrace(Duration.ZERO))
                                 .count());
         try (var log = Splashdam.open(directory.resolve("data"))) {
             try (var first = version.apply(false).build(Embedded.on(log))) {
@@ -265,7 +265,7 @@ class UnsortedFilesIT {
                                     LockSupport.parkNanos(count < 40_000 && count % 20 == 0 ? 1_000_000 : 0);
                                 })
                                 .groupByKey()
-                                .windowedBy(CalendarWindows.days(OSLO))
+                                .windowedBy(CalendarWindows.days(OSLO).withGrace(Duration.ZERO))
                                 .count());
         try (var log = Splashdam.open(directory.resolve("data"));
                 var pipeline = definition.build(Embedded.on(log))) {

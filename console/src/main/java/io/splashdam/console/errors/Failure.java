@@ -104,6 +104,9 @@ record Failure(String exception, String message, String topic, int partition, lo
         if (!step.isEmpty()) {
             return "";
         }
+        if (exception.endsWith(".LateRecordException")) {
+            return "The record would be late again, and a recalculation would then count it twice. Recalculate instead.";
+        }
         if (topic.isEmpty() || partition < 0) {
             return "The record has no original topic. It comes from a source connector, a punctuator or a state store.";
         }

@@ -45,7 +45,10 @@ public final class KeyTimeIndex {
      * @param maxBytes the size limit
      */
     public KeyTimeIndex(long spanMs, StoreShape shape, long maxBytes) {
-        long retentionMs = shape.retentionMs();
+        // Windows and sessions can be retained for ever. The index then covers the latest ones, in buckets that it can
+        // drop.
+        boolean isCut = !shape.retainsDuplicates() && shape.retentionMs() / MAX_BUCKETS > spanMs;
+        long retentionMs = isCut ? MAX_BUCKETS * Math.max(1, spanMs) : shape.retentionMs();
         // Several hashed buckets for a long span need much less memory than one that keeps the keys.
         boolean isSplit = shape.retainsDuplicates() && spanMs / MAX_BUCKETS_PER_SPAN < HashedBucket.MAX_INTERVAL_MS;
         long wantedMs = isSplit ? Math.min(spanMs, HashedBucket.MAX_INTERVAL_MS) : spanMs;

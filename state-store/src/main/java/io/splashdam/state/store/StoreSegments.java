@@ -309,6 +309,9 @@ final class StoreSegments {
                 filled.coveredFrom((segment + 1) * shape.segmentMs());
                 return;
             }
+            if (!filled.covers(segment * shape.segmentMs())) {
+                return;
+            }
         }
     }
 

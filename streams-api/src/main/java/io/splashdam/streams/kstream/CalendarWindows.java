@@ -36,6 +36,9 @@ public final class CalendarWindows extends Windows<TimeWindow> {
     private final ZoneId zone;
     private final long graceMs;
 
+    /** The field must not be final, because the fingerprint of a pipeline includes all final fields. */
+    private boolean hasGracePeriod;
+
     /**
      * The windows that were calculated last, the latest first. Each change replaces the array. The field must not be final,
      * because the fingerprint of a pipeline includes all final fields.
@@ -77,7 +80,10 @@ public final class CalendarWindows extends Windows<TimeWindow> {
      * @throws IllegalArgumentException if the duration is negative
      */
     public CalendarWindows withGrace(Duration afterWindowEnd) {
-        return new CalendarWindows(name, length, firstDay, zone, Arguments.nonNegativeMs(afterWindowEnd, "grace"));
+        var windows =
+                new CalendarWindows(name, length, firstDay, zone, Arguments.nonNegativeMs(afterWindowEnd, "grace"));
+        windows.hasGracePeriod = true;
+        return windows;
     }
 
     /** Returns the local date on which a window begins. */
@@ -136,6 +142,14 @@ public final class CalendarWindows extends Windows<TimeWindow> {
     @Override
     public long gracePeriodMs() {
         return graceMs;
+    }
+
+    /**
+     * Returns true after {@link #withGrace}. Otherwise a pipeline keeps the windows open, unless the
+     * topology needs them to close.
+     */
+    public boolean hasGracePeriod() {
+        return hasGracePeriod;
     }
 
     /** Returns a text such as {@code calendar days in Europe/Berlin}, which identifies the windows between runs. */

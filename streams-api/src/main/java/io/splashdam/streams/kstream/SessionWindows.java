@@ -16,9 +16,13 @@ public final class SessionWindows {
     private final long gapMs;
     private final long graceMs;
 
-    private SessionWindows(long gapMs, long graceMs) {
+    /** The field must not be final, because the fingerprint of a pipeline includes all final fields. */
+    private boolean hasGracePeriod;
+
+    private SessionWindows(long gapMs, long graceMs, boolean hasGracePeriod) {
         this.gapMs = gapMs;
         this.graceMs = graceMs;
+        this.hasGracePeriod = hasGracePeriod;
         if (gapMs < 0) {
             throw new IllegalArgumentException("Gap time cannot be negative.");
         }
@@ -27,9 +31,9 @@ public final class SessionWindows {
         }
     }
 
-    /** Creates sessions that end after {@code inactivityGap} without a record. Late records are dropped. */
+    /** Creates sessions that end after {@code inactivityGap} without a record. Late records are dropped, unless the sessions {@linkplain #hasGracePeriod stay open}. */
     public static SessionWindows ofInactivityGapWithNoGrace(Duration inactivityGap) {
-        return ofInactivityGapAndGrace(inactivityGap, Duration.ZERO);
+        return new SessionWindows(Windows.ms(inactivityGap, "inactivityGap"), 0, false);
     }
 
     /**
@@ -38,7 +42,7 @@ public final class SessionWindows {
      */
     public static SessionWindows ofInactivityGapAndGrace(Duration inactivityGap, Duration afterWindowEnd) {
         return new SessionWindows(
-                Windows.ms(inactivityGap, "inactivityGap"), Windows.ms(afterWindowEnd, "afterWindowEnd"));
+                Windows.ms(inactivityGap, "inactivityGap"), Windows.ms(afterWindowEnd, "afterWindowEnd"), true);
     }
 
     /** Returns the inactivity gap in milliseconds. */
@@ -49,6 +53,14 @@ public final class SessionWindows {
     /** Returns the grace period in milliseconds. */
     public long gracePeriodMs() {
         return graceMs;
+    }
+
+    /**
+     * Returns false if these windows come from {@link #ofInactivityGapWithNoGrace}. A pipeline then keeps them open, unless the
+     * topology needs them to close. Kafka Streams does not have this method.
+     */
+    public boolean hasGracePeriod() {
+        return hasGracePeriod;
     }
 
     @Override

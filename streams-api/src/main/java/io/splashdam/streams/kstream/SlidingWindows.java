@@ -16,9 +16,13 @@ public final class SlidingWindows {
     private final long timeDifferenceMs;
     private final long graceMs;
 
-    private SlidingWindows(long timeDifferenceMs, long graceMs) {
+    /** The field must not be final, because the fingerprint of a pipeline includes all final fields. */
+    private boolean hasGracePeriod;
+
+    private SlidingWindows(long timeDifferenceMs, long graceMs, boolean hasGracePeriod) {
         this.timeDifferenceMs = timeDifferenceMs;
         this.graceMs = graceMs;
+        this.hasGracePeriod = hasGracePeriod;
         if (timeDifferenceMs < 0) {
             throw new IllegalArgumentException("Window time difference must not be negative.");
         }
@@ -27,9 +31,9 @@ public final class SlidingWindows {
         }
     }
 
-    /** Creates sliding windows of this length. Late records are dropped. */
+    /** Creates sliding windows of this length. Late records are dropped, unless the windows {@linkplain #hasGracePeriod stay open}. */
     public static SlidingWindows ofTimeDifferenceWithNoGrace(Duration timeDifference) {
-        return ofTimeDifferenceAndGrace(timeDifference, Duration.ZERO);
+        return new SlidingWindows(Windows.ms(timeDifference, "timeDifference"), 0, false);
     }
 
     /**
@@ -38,7 +42,7 @@ public final class SlidingWindows {
      */
     public static SlidingWindows ofTimeDifferenceAndGrace(Duration timeDifference, Duration afterWindowEnd) {
         return new SlidingWindows(
-                Windows.ms(timeDifference, "timeDifference"), Windows.ms(afterWindowEnd, "afterWindowEnd"));
+                Windows.ms(timeDifference, "timeDifference"), Windows.ms(afterWindowEnd, "afterWindowEnd"), true);
     }
 
     /** Returns the length of a window in milliseconds. */
@@ -49,6 +53,14 @@ public final class SlidingWindows {
     /** Returns the grace period in milliseconds. */
     public long gracePeriodMs() {
         return graceMs;
+    }
+
+    /**
+     * Returns false if these windows come from {@link #ofTimeDifferenceWithNoGrace}. A pipeline then keeps them open, unless the
+     * topology needs them to close. Kafka Streams does not have this method.
+     */
+    public boolean hasGracePeriod() {
+        return hasGracePeriod;
     }
 
     @Override

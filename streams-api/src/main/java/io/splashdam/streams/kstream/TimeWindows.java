@@ -24,10 +24,14 @@ public final class TimeWindows extends Windows<TimeWindow> {
 
     private final long graceMs;
 
-    private TimeWindows(long sizeMs, long advanceMs, long graceMs) {
+    /** The field must not be final, because the fingerprint of a pipeline includes all final fields. */
+    private boolean hasGracePeriod;
+
+    private TimeWindows(long sizeMs, long advanceMs, long graceMs, boolean hasGracePeriod) {
         this.sizeMs = sizeMs;
         this.advanceMs = advanceMs;
         this.graceMs = graceMs;
+        this.hasGracePeriod = hasGracePeriod;
         if (sizeMs <= 0) {
             throw new IllegalArgumentException("The window size is " + sizeMs + " ms; use at least 1 ms");
         }
@@ -41,20 +45,21 @@ public final class TimeWindows extends Windows<TimeWindow> {
         }
     }
 
-    /** Creates tumbling windows that close when stream time reaches their end. */
+    /** Creates tumbling windows that close when stream time reaches their end, or {@linkplain #hasGracePeriod stay open} in a pipeline. */
     public static TimeWindows ofSizeWithNoGrace(Duration size) {
-        return ofSizeAndGrace(size, Duration.ZERO);
+        long sizeMs = ms(size, "size");
+        return new TimeWindows(sizeMs, sizeMs, 0, false);
     }
 
     /** Creates tumbling windows that close when stream time has passed their end by {@code afterWindowEnd}. */
     public static TimeWindows ofSizeAndGrace(Duration size, Duration afterWindowEnd) {
         long sizeMs = ms(size, "size");
-        return new TimeWindows(sizeMs, sizeMs, ms(afterWindowEnd, "afterWindowEnd"));
+        return new TimeWindows(sizeMs, sizeMs, ms(afterWindowEnd, "afterWindowEnd"), true);
     }
 
     /** Returns windows of the same size, of which a new one begins every {@code advance}. */
     public TimeWindows advanceBy(Duration advance) {
-        return new TimeWindows(sizeMs, ms(advance, "advance"), graceMs);
+        return new TimeWindows(sizeMs, ms(advance, "advance"), graceMs, hasGracePeriod);
     }
 
     @Override
@@ -84,6 +89,14 @@ public final class TimeWindows extends Windows<TimeWindow> {
     @Override
     public long gracePeriodMs() {
         return graceMs;
+    }
+
+    /**
+     * Returns false if these windows come from {@link #ofSizeWithNoGrace}. A pipeline then keeps them open, unless the
+     * topology needs them to close. Kafka Streams does not have this method.
+     */
+    public boolean hasGracePeriod() {
+        return hasGracePeriod;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.pipeline.TopologyOutline;
 import io.splashdam.streams.errors.TopologyException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -95,6 +96,8 @@ public record PipelineDefinition(PipelineSettings settings, PartGraph graph) {
                 : ApplicationClass.load(type.toString(), loader, settings.classpath());
         Map<String, Object> all = new TreeMap<>(settings.clientSettings());
         all.put("tasks.follow.threads", "true");
+        Duration kept = settings.keepInput();
+        all.put("windows.open.ms", Long.toString(kept == null ? Long.MAX_VALUE : kept.toMillis()));
         all.putAll(application.configure(new StreamsConfig(given)).originals());
         StreamsConfig config = new StreamsConfig(all);
         // Invalid settings are reported before anything is opened.

@@ -93,7 +93,10 @@ public final class PausedParts implements PauseControl, ConnectorSupervisor, Aut
     public void add(PipelineApplication app, Supervision supervision) {
         var part = new SupervisedPart.Application(app.toString(), deadLetterTopic(app.deadLetterTopic()), supervision);
         boolean hasStores = app.outline().hasStores();
-        supervision.setSupervisor((failure, record) -> onFailure(part, failure, record), isService && hasStores);
+        supervision.setSupervisor(
+                (failure, record) -> onFailure(part, failure, record),
+                isService && hasStores,
+                () -> skips.createTopic(part.deadLetterTopic()));
     }
 
     /** Supervises a connector that has not started. */

@@ -114,10 +114,12 @@ public final class SkipLog {
         return name.substring(0, position.start(3)) + offset + name.substring(position.end(3));
     }
 
-    private void createTopic(String deadLetterTopic) {
+    /** Creates a dead letter topic unless it exists, and returns its name. */
+    String createTopic(String deadLetterTopic) {
         Map<String, String> settings =
                 BrokerRetention.of(logClient, records.pipelineId()).forNewTopic(LogClient.forEventTimes(Map.of()));
         logClient.createTopicIfAbsent(deadLetterTopic, 1, settings);
+        return deadLetterTopic;
     }
 
     /**

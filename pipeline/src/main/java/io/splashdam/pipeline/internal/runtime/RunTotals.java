@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.runtime;
 
 import io.splashdam.broker.console.ConnectorReport;
+import io.splashdam.broker.console.StepReason;
 import io.splashdam.broker.console.StepReport;
 import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.PipelineSummary;
@@ -9,6 +10,7 @@ import io.splashdam.pipeline.PipelineSummary.Step;
 import io.splashdam.pipeline.PipelineSummary.Waiting;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.internal.graph.PartGraph;
+import io.splashdam.pipeline.internal.pause.PausedParts;
 import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.pipeline.ApplicationTotals;
@@ -16,6 +18,7 @@ import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -32,7 +35,11 @@ final class RunTotals {
             ApplicationTotals totals = apps.get(i).totals();
             counts.add(counts(name, apps.get(i)));
             Map<String, String> warnings = totals.fieldWarnings();
-            totals.steps().forEach(step -> steps.add(step(name, step, warnings.getOrDefault(step.node(), ""))));
+            String letters = Objects.requireNonNullElse(
+                    parts.applications().get(i).deadLetterTopic(), PausedParts.defaultDeadLetterTopic(parts.id()));
+            totals.steps()
+                    .forEach(step -> steps.add(
+                            step(name, step, lateWarning(step, letters) + warnings.getOrDefault(step.node(), ""))));
             totals.waitingResults()
                     .forEach((node, results) -> waiting.add(new Waiting(
                             name,
@@ -53,7 +60,13 @@ final class RunTotals {
                 List.copyOf(steps));
     }
 
-    private static Step step(String application, StepReport step, String fieldWarnings) {
+    private static String lateWarning(StepReport step, String topic) {
+        long late = step.reasons().getOrDefault(StepReason.LATE.id(), 0L);
+        String records = late == 1 ? " late record, which is" : " late records, which are";
+        return late == 0 ? "" : "has dropped " + late + records + " kept in topic " + topic + ".\n";
+    }
+
+    private static Step step(String application, StepReport step, String warnings) {
         return new Step(
                 application,
                 step.name(),
@@ -65,7 +78,7 @@ final class RunTotals {
                 step.notes(),
                 step.join().leftKeys(),
                 step.join().rightKeys(),
-                (step.warning(true) + "\n" + fieldWarnings).strip());
+                (step.warning(true) + "\n" + warnings).strip());
     }
 
     private static Counts counts(String name, ManagedApplication app) {

@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.operator.Skips;
 import io.splashdam.streams.engine.runtime.ProcessingFailure;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,10 +35,11 @@ public final class Supervision {
      * Must be called before the start.
      *
      * @param checksValues see {@link Skips#checksValues}
+     * @param lateTopic see {@link Skips#lateTopic}
      */
-    public void setSupervisor(Supervisor next, boolean checksValues) {
+    public void setSupervisor(Supervisor next, boolean checksValues, Supplier<String> lateTopic) {
         supervisor = next;
-        skips = new Skips(checksValues, null);
+        skips = new Skips(checksValues, null, lateTopic);
     }
 
     /** Pauses the stream threads. Their stores can still be queried. */
@@ -78,7 +80,7 @@ public final class Supervision {
             return false;
         }
         if (record != null) {
-            skips = new Skips(skips.checksValues(), deadLetterTopics);
+            skips = new Skips(skips.checksValues(), deadLetterTopics, skips.lateTopic());
         }
         return supervisor.onFailure(failure, record);
     }

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.operator.table.TableView;
 import io.splashdam.streams.engine.operator.window.WindowedChanges;
 import io.splashdam.streams.engine.time.Emit;
 import io.splashdam.streams.engine.topology.StoreSerdes;
+import io.splashdam.streams.engine.topology.WindowClosing;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Windowed;
@@ -41,9 +42,12 @@ record StoredWindows<K, A>(
 
     StoreSerdes serdes() {
         StoreSerdes serdes = windows.serdes(keys, values);
-        return changes.emit() == Emit.ON_WINDOW_CLOSE
-                ? serdes.withRelease(StoreSerdes.Release.BY_EVENT_TIME)
-                : serdes.withCache(materialized.isCached());
+        if (changes.emit() == Emit.ON_WINDOW_CLOSE) {
+            return serdes.withRelease(StoreSerdes.Release.BY_EVENT_TIME);
+        }
+        boolean isOptional = !windows.hasGracePeriod() && !changes.isLateForwarded();
+        return serdes.withCache(materialized.isCached())
+                .withClosing(new WindowClosing(isOptional, materialized.retention() != null, false));
     }
 
     /** Returns the table whose changes a node forwards. */

@@ -33,6 +33,9 @@ sealed interface WindowCut {
     /** Returns how long a window is needed behind stream time, in milliseconds. */
     long neededMs();
 
+    /** Returns true if the program has stated a grace period, which may be 0. */
+    boolean hasGracePeriod();
+
     /** Returns {@link #neededMs} in words, for a message. */
     String needs();
 
@@ -147,6 +150,15 @@ sealed interface WindowCut {
         }
 
         @Override
+        public boolean hasGracePeriod() {
+            return switch (windows) {
+                case TimeWindows time -> time.hasGracePeriod();
+                case CalendarWindows calendar -> calendar.hasGracePeriod();
+                default -> true;
+            };
+        }
+
+        @Override
         public String needs() {
             return "window size + grace period";
         }
@@ -203,6 +215,11 @@ sealed interface WindowCut {
         }
 
         @Override
+        public boolean hasGracePeriod() {
+            return windows.hasGracePeriod();
+        }
+
+        @Override
         public String needs() {
             return "2 * time difference + grace period";
         }
@@ -224,6 +241,11 @@ sealed interface WindowCut {
         @Override
         public long neededMs() {
             return openMs();
+        }
+
+        @Override
+        public boolean hasGracePeriod() {
+            return windows.hasGracePeriod();
         }
 
         @Override

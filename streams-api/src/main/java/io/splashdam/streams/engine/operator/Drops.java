@@ -23,10 +23,26 @@ public final class Drops {
     private final TaskProgress progress;
     private final OperatorMeter meter;
     private final DropCounts counts;
+    private final LateLetters letters;
     private final Map<Cause, Runnable> counters = new EnumMap<>(Cause.class);
 
+    /** Keeps the late records of the operator. */
+    @FunctionalInterface
+    public interface LateLetters {
+        /** Writes a record as a dead letter, and returns the topic. Returns null if late records are not kept. */
+        @Nullable
+        String write(Row in);
+    }
+
     /** Creates the counters of a node, which messages name with {@code label}. */
-    public Drops(String node, String label, TaskProgress progress, OperatorMeter meter, DropCounts counts) {
+    public Drops(
+            String node,
+            String label,
+            TaskProgress progress,
+            OperatorMeter meter,
+            DropCounts counts,
+            LateLetters letters) {
+        this.letters = letters;
         this.meter = meter;
         this.node = node;
         this.label = label;
@@ -43,10 +59,9 @@ public final class Drops {
     /** Counts a record whose window has expired in the table with which it is to be joined. */
     public void addExpiredWindow(Row in) {
         addToMetric();
-        report(
+        reportLate(
                 Cause.LATE,
-                in.origin(),
-                in.timestampMs(),
+                in,
                 () -> ", whose window has expired in the joined table",
                 () -> "Give that table a longer Materialized.withRetention");
     }
@@ -54,12 +69,22 @@ public final class Drops {
     /** Counts a record that is older than the history of a versioned table. */
     public void addBeforeHistory(Row in) {
         addToMetric();
-        report(
+        reportLate(
                 Cause.LATE,
-                in.origin(),
-                in.timestampMs(),
+                in,
                 () -> ", which is older than the history of the versioned table",
                 () -> "Give its store a longer history");
+    }
+
+    /** Counts a late record only for the application. A pipeline keeps it as a dead letter, unless some windows have taken it. */
+    public void reportLate(Cause cause, Row in, Supplier<String> details, Supplier<String> remedy) {
+        String topic = cause == Cause.LATE_FOR_SOME_WINDOWS ? null : letters.write(in);
+        report(
+                cause,
+                in.origin(),
+                in.timestampMs(),
+                details,
+                () -> remedy.get() + (topic == null ? "" : ". They are kept in topic " + topic));
     }
 
     /** Counts a record that is joined with a table which has changed since its timestamp. The record is not dropped. */

@@ -137,15 +137,15 @@ public final class LateRecords {
                     read == null || isTaken || wasClosedAtStart ? null : partitionTimes.aheadAt(closingMs);
             Cause cause =
                     isTaken ? Cause.LATE_FOR_SOME_WINDOWS : ahead != null ? Cause.LATE_PARTITION_BEHIND : Cause.LATE;
-            drops.report(
-                    cause,
-                    origin,
-                    in.timestampMs(),
-                    () -> details(streamTimeMs, ahead),
-                    () -> remedy(cause, read == null ? null : origin));
+            drops.reportLate(
+                    cause, in, () -> details(streamTimeMs, ahead), () -> remedy(cause, read == null ? null : origin));
             // Otherwise another stream of a cogroup has closed the window, at an unknown time.
             if (!isTaken && firstEndMs <= closedUpToMs) {
-                drops.addLateness(graceMs + closedUpToMs - firstEndMs + 1, wasClosedAtStart);
+                // Windows that stay open have a grace period without a limit, but an earlier run may have closed them.
+                long reachedMs = wasClosedAtStart
+                        ? Math.min(graceMs + closedUpToMs, Math.max(streamTimeMs, closedUpToMs))
+                        : graceMs + closedUpToMs;
+                drops.addLateness(reachedMs - firstEndMs + 1, wasClosedAtStart);
             }
         }
         isMissed = false;

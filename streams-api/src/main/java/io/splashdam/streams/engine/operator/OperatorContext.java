@@ -78,6 +78,9 @@ public interface OperatorContext {
     /** Returns the window size of a window store. */
     WindowSize storeWindowSize(String name);
 
+    /** Returns true if the windows of a store stay open as long as it retains them. */
+    boolean keepsWindowsOpen(String store);
+
     /** Returns the task's stream time and the position of the current record. */
     TaskProgress progress();
 

@@ -89,6 +89,10 @@ public final class Draft {
         topology = topology.edited(change);
     }
 
+    void replace(ProcessorTopology changed) {
+        topology = changed;
+    }
+
     /** Appends the first number to a prefix with which no repartition topic begins, and which names no outdated store. */
     String unusedName(String prefix) {
         int number = 1;

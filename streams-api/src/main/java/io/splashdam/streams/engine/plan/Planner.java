@@ -33,6 +33,7 @@ public final class Planner {
         TaskLimit.apply(draft);
         Partitioning.apply(draft);
         MoreThreads.apply(draft);
+        OpenWindows.apply(draft);
         return draft;
     }
 

@@ -81,7 +81,9 @@ public final class OperatorProcessorContext implements ProcessorContext<Object, 
 
     private void onLateVersion() {
         context.drops().addToMetric();
-        context.drops().report(Cause.LATE, origin, timestampMs, () -> ", older than the history of a versioned store");
+        Row in = new Row(Field.NULL, Field.NULL, timestampMs, List.of(), origin);
+        context.drops()
+                .reportLate(Cause.LATE, in, () -> ", older than the history of a versioned store", Cause.LATE::remedy);
     }
 
     private Headers currentHeaders() {

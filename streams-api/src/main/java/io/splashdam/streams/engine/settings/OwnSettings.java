@@ -112,6 +112,10 @@ final class OwnSettings extends SettingTable {
         define("upstream.applications", Type.LIST, "")
                 .means("The ids of applications that are started separately, and whose `ordered.topics` this one reads."
                         + " Records wait while one of them has a backlog, so remove one that is gone for good.");
+        define("windows.open.ms", Type.LONG, 0L, atLeast(0))
+                .means(
+                        "For how long after their end windows [stay open](../guides/late-records.md#windows-that-stay-open) if they"
+                                + " have no grace period and only send updates. A pipeline sets it to `keep.input`, or else to no limit.");
 
         in(Scope.CLIENTS);
         define("cluster.timeout.ms", Type.LONG, null)

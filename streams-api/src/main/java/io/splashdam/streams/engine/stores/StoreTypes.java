@@ -3,9 +3,12 @@ package io.splashdam.streams.engine.stores;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.state.BuiltInDslStoreSuppliers;
 import io.splashdam.streams.state.DslStoreSuppliers;
 import io.splashdam.streams.state.StoreBuilder;
 import io.splashdam.streams.state.StoreSupplier;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +53,23 @@ public final class StoreTypes {
         return spec.type() instanceof Built built
                 && !(built.builder() instanceof BuiltInStoreBuilder
                         && spec.shape().kind() == StoreShape.Kind.KEY_VALUE);
+    }
+
+    /** Returns the built-in type that a store of the DSL gets with some settings, or null if the application supplies it. */
+    public static StoreType.@Nullable BuiltIn builtIn(StoreType type, Map<String, ?> settings) {
+        if (!(type instanceof Chosen chosen)) {
+            return type instanceof StoreType.BuiltIn known ? known : null;
+        }
+        DslStoreSuppliers suppliers =
+                chosen.suppliers() != null ? chosen.suppliers() : StoreSettings.dslStores(settings);
+        if (suppliers == null
+                || suppliers == Materialized.StoreType.ROCKS_DB
+                || suppliers.getClass() == BuiltInDslStoreSuppliers.RocksDBDslStoreSuppliers.class) {
+            return StoreType.BuiltIn.PERSISTENT;
+        }
+        boolean isInMemory = suppliers == Materialized.StoreType.IN_MEMORY
+                || suppliers.getClass() == BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class;
+        return isInMemory ? StoreType.BuiltIn.IN_MEMORY : null;
     }
 
     /** Returns the type of a supplier's store. */

@@ -20,6 +20,7 @@ import io.splashdam.streams.errors.DeadLetter;
 import io.splashdam.streams.errors.DeserializationExceptionHandler;
 import io.splashdam.streams.errors.ErrorHandlerContext;
 import io.splashdam.streams.errors.ExceptionHandlers;
+import io.splashdam.streams.errors.LateRecordException;
 import io.splashdam.streams.errors.ProcessingExceptionHandler;
 import io.splashdam.streams.errors.ProductionExceptionHandler;
 import io.splashdam.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
@@ -63,6 +64,9 @@ final class FailurePolicy implements OperatorFailureHandler {
     private final Map<String, Outputs.TopicOutput> deadLetterTopics = new HashMap<>();
     private int partitionWithoutKey;
 
+    /** Null until a late record has been kept. */
+    private @Nullable String lateTopic;
+
     FailurePolicy(
             TaskId taskId,
             UnaryOperator<String> labels,
@@ -96,6 +100,24 @@ final class FailurePolicy implements OperatorFailureHandler {
     /** Returns {@link Skips#checksValues}. */
     boolean checksValues() {
         return skips.checksValues();
+    }
+
+    /** Returns {@link Skips#isSupervised}. */
+    boolean isSupervised() {
+        return skips.isSupervised();
+    }
+
+    /** Implements {@link Drops.LateLetters}. */
+    @Nullable
+    String keepLate(String node, Row in) {
+        Supplier<String> created = skips.lateTopic();
+        if (created != null) {
+            lateTopic = lateTopic != null ? lateTopic : created.get();
+            // Behind a repartitioning, only this text names the record in its input topic.
+            var cause = new LateRecordException(FailedRecord.of(node, in).toString(), labels.apply(node));
+            DeadLetter.of(lateTopic, describe(node, in), cause).forEach(this::write);
+        }
+        return lateTopic;
     }
 
     /** Writes the dead letter and returns true if a user has allowed that for this record. */

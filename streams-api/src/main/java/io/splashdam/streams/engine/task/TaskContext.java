@@ -118,7 +118,8 @@ final class TaskContext {
                         topology.nodeLabel(node),
                         taskProgress,
                         meter.of(node),
-                        environment.metrics().drops()));
+                        environment.metrics().drops(),
+                        in -> policy.keepLate(node, in)));
     }
 
     Output output(String node) {
@@ -294,6 +295,11 @@ final class TaskContext {
         @Override
         public WindowSize storeWindowSize(String name) {
             return topology.storeSerdes(name).windowSize();
+        }
+
+        @Override
+        public boolean keepsWindowsOpen(String store) {
+            return topology.storeSerdes(store).closing().isByRetention();
         }
 
         @Override

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -83,6 +84,11 @@ public final class ProcessorTopology {
     /** Returns a copy in which {@code change} has replaced the specifications of the stores. */
     public ProcessorTopology withStores(UnaryOperator<StoreSpec> change) {
         return new ProcessorTopology(graph().withStores(change));
+    }
+
+    /** Returns a copy in which {@code change} has replaced the serdes of the stores. It gets their names too. */
+    public ProcessorTopology withStoreSerdes(BiFunction<String, StoreSerdes, StoreSerdes> change) {
+        return new ProcessorTopology(graph().withStoreSerdes(change));
     }
 
     /** Returns a copy in which {@code rename} has replaced the names of the repartition topics. */

@@ -24,7 +24,8 @@ public record StoreSerdes(
         long graceMs,
         Release release,
         boolean isCached,
-        KeyLayout keyLayout) {
+        KeyLayout keyLayout,
+        WindowClosing closing) {
     /** Says what the entries of a store wait for before they are forwarded. */
     public enum Release {
         AT_ONCE,
@@ -41,7 +42,7 @@ public record StoreSerdes(
             long graceMs,
             Release release,
             boolean isCached) {
-        this(key, value, windowSize, windows, graceMs, release, isCached, KeyLayout.PLAIN);
+        this(key, value, windowSize, windows, graceMs, release, isCached, KeyLayout.PLAIN, WindowClosing.BY_GRACE);
     }
 
     /** Creates the serdes of a store without windows. */
@@ -66,19 +67,24 @@ public record StoreSerdes(
 
     /** Returns a copy with the description of the windows, and their grace period in milliseconds. */
     public StoreSerdes withWindows(String description, long gracePeriodMs) {
-        return new StoreSerdes(key, value, windowSize, description, gracePeriodMs, release, isCached, keyLayout);
+        return new StoreSerdes(
+                key, value, windowSize, description, gracePeriodMs, release, isCached, keyLayout, closing);
     }
 
     public StoreSerdes withRelease(Release when) {
-        return new StoreSerdes(key, value, windowSize, windows, graceMs, when, isCached, keyLayout);
+        return new StoreSerdes(key, value, windowSize, windows, graceMs, when, isCached, keyLayout, closing);
     }
 
     public StoreSerdes withKeyLayout(KeyLayout layout) {
-        return new StoreSerdes(key, value, windowSize, windows, graceMs, release, isCached, layout);
+        return new StoreSerdes(key, value, windowSize, windows, graceMs, release, isCached, layout, closing);
     }
 
     public StoreSerdes withCache(boolean isOn) {
-        return new StoreSerdes(key, value, windowSize, windows, graceMs, release, isOn, keyLayout);
+        return new StoreSerdes(key, value, windowSize, windows, graceMs, release, isOn, keyLayout, closing);
+    }
+
+    public StoreSerdes withClosing(WindowClosing how) {
+        return new StoreSerdes(key, value, windowSize, windows, graceMs, release, isCached, keyLayout, how);
     }
 
     /** Returns true if the store only holds records until they are forwarded. */

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -141,6 +142,13 @@ public record TopologyGraph(
                 withUsedStores.apply(globals),
                 tableUses,
                 callSites);
+    }
+
+    TopologyGraph withStoreSerdes(BiFunction<String, StoreSerdes, StoreSerdes> change) {
+        Map<String, StoreSerdes> changed = new LinkedHashMap<>(storeSerdes);
+        changed.replaceAll(change);
+        return new TopologyGraph(
+                nodes, stores, changed, repartitions, joined, subTopologies, globals, tableUses, callSites);
     }
 
     List<Copartition> copartitions(UnaryOperator<String> labels) {

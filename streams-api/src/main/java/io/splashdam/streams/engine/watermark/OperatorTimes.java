@@ -37,6 +37,9 @@ public final class OperatorTimes {
     /** Follows the name of a store in the name of the event time to which the wall clock has advanced its timers. */
     public static final String BY_CLOCK = " by clock";
 
+    /** Follows the name of a store in the name of the time up to which it has closed windows that have no grace period. */
+    public static final String CLOSED = " closed";
+
     /** The operators of one store whose times follow it to other tasks. A cogroup has one for each input. */
     private static final int MAX_MOVED_PER_STORE = 64;
 
@@ -81,7 +84,7 @@ public final class OperatorTimes {
     /** Returns the entries that the operators of a store may have. */
     public static List<String> entries(String store) {
         return Stream.concat(
-                        Stream.of(store + EMITTED, store + LAG, store + BY_CLOCK),
+                        Stream.of(store + EMITTED, store + LAG, store + BY_CLOCK, store + CLOSED),
                         Stream.of(store, store + POSTPONED, store + JOINED).flatMap(OperatorTimes::ofEachOperator))
                 .map(OperatorTimes::entry)
                 .toList();

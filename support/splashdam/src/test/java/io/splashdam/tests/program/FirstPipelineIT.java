@@ -310,7 +310,7 @@ class FirstPipelineIT {
     void backfillCountsUnsortedInputAndKeepsTheLastWindow() throws Exception {
         program.compile(source -> source.replace(
                         "Consumed.of(Order.class)", "Consumed.of(Order.class).withEventTime(Order::placed)")
-                .replace(".aggregate(", ".windowedBy(CalendarWindows.days(zone)).aggregate(")
+                .replace(".aggregate(", ".windowedBy(CalendarWindows.days(zone).withGrace(Duration.ZERO)).aggregate(")
                 .replace("key.day(), key.city()", "key.key().day(), key.key().city()"));
         program.appendOrder("s2,2026-01-05T08:00:00Z,70");
         assertThat(program.run("--backfill").exitCode()).isZero();

@@ -34,6 +34,7 @@ public final class SessionAggregate implements Operator {
     private final WindowedTable table;
     private final RawSessionStore store;
     private final long gapMs;
+    private final ClosingTime closing;
     private final long graceMs;
     private final Folds folds;
     private final LateRecords late;
@@ -76,9 +77,10 @@ public final class SessionAggregate implements Operator {
         this.store = new RawSessionStore(table.store());
         this.gapMs = windows.inactivityGap();
         store.keepIndex(gapMs);
-        this.graceMs = windows.gracePeriodMs();
+        this.closing = ClosingTime.of(context, table.store(), windows.gracePeriodMs(), gapMs);
+        this.graceMs = closing.graceMs();
         this.folds = folds;
-        this.late = LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs());
+        this.late = LateRecords.of(context, changes.isLateForwarded(), graceMs);
         this.taskProgress = context.progress();
         this.clock = context.clock();
         this.drops = context.drops();
@@ -86,13 +88,14 @@ public final class SessionAggregate implements Operator {
             store.useWatermarks();
         }
         taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::resume);
+        closing.follow(() -> streamTimeMs);
         table.store().time().addKeptTime(() -> streamTimeMs);
         if (table.store().time().hasClock()) {
             table.store().time().retainFrom(this::firstRememberedMs);
         }
         this.closed = table.isOnClose() ? new ClosedSessionEmitter(store, table) : null;
-        table.declareWindows(clock, store::latestEndMs, () -> streamTimeMs - graceMs - gapMs);
-        clock.declareTime(() -> streamTimeMs, () -> streamTimeMs - graceMs - gapMs, graceMs);
+        table.declareWindows(clock, store::latestEndMs, () -> closing.at(streamTimeMs) - gapMs);
+        clock.declareTime(() -> streamTimeMs, () -> closing.at(streamTimeMs) - gapMs, graceMs);
     }
 
     /** Returns a factory for an operator that keeps its sessions in {@code store}. */
@@ -108,11 +111,13 @@ public final class SessionAggregate implements Operator {
     private void restoreTime() {
         if (streamTimeMs == TaskProgress.NONE) {
             streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
+            closing.inherit(streamTimeMs);
         }
     }
 
     /** The store knows only the segment of its time, so it would return expired sessions again after a restart. */
     private void resume(long timeMs) {
+        closing.inherit(timeMs);
         advance(timeMs);
         store.advance(timeMs);
     }
@@ -130,7 +135,7 @@ public final class SessionAggregate implements Operator {
         }
         restoreTime();
         streamTimeMs = clock.after(streamTimeMs, in.timestampMs());
-        long closedBeforeMs = streamTimeMs - graceMs - gapMs;
+        long closedBeforeMs = closing.at(streamTimeMs) - gapMs;
         if (closed == null) {
             aggregate(in, closedBeforeMs);
         } else {
@@ -186,7 +191,7 @@ public final class SessionAggregate implements Operator {
         long timestampMs = in.timestampMs();
         // An update replaces the result of a closed session for as long as the store merges that session.
         boolean isFinal = closed != null || clock.isSuppressed();
-        long fixedBeforeMs = isFinal ? closedBeforeMs : table.store().time().firstWritableMs();
+        long fixedBeforeMs = isFinal ? closedBeforeMs : firstWritableMs();
         boolean isWithinOpenSession =
                 found.stream().anyMatch(each -> each.startMs() <= timestampMs && each.endMs() >= fixedBeforeMs);
         long earliestEndMs = Math.max(0, timestampMs - gapMs);
@@ -204,16 +209,21 @@ public final class SessionAggregate implements Operator {
         }
     }
 
+    /** A store whose retention has grown may lack the sessions that an earlier run has closed. */
+    private long firstWritableMs() {
+        return Math.max(table.store().time().firstWritableMs(), closing.closedEarlierMs() - gapMs);
+    }
+
     /** The store keeps an expired session for another gap, because a record that begins a new session may belong to it. */
     private long firstRememberedMs() {
-        return Math.max(0, Math.max(0, table.store().time().firstWritableMs()) - gapMs);
+        return Math.max(0, Math.max(0, firstWritableMs()) - gapMs);
     }
 
     private void find(byte[] key, long timestampMs) {
         found.clear();
         slots.clear();
         // A hold makes the store keep expired sessions for its readers. No record may extend these sessions.
-        long earliestEndMs = Math.max(timestampMs - gapMs, table.store().time().firstWritableMs());
+        long earliestEndMs = Math.max(timestampMs - gapMs, firstWritableMs());
         store.find(key, earliestEndMs, timestampMs + gapMs, slots);
         table.store().load();
         for (int i = 0; i < slots.count(); i++) {
@@ -266,7 +276,7 @@ public final class SessionAggregate implements Operator {
 
     private boolean closeSessions(long timeMs) {
         advance(timeMs);
-        return closed != null && closed.emit(streamTimeMs - graceMs - gapMs);
+        return closed != null && closed.emit(closing.at(streamTimeMs) - gapMs);
     }
 
     @Override
@@ -284,7 +294,7 @@ public final class SessionAggregate implements Operator {
     @Override
     public boolean endInput() {
         // A record could extend the latest session until one inactivity gap after its end.
-        long latestMs = store.latestEndMs();
+        long latestMs = closing.staysOpen() ? -1 : store.latestEndMs();
         return latestMs >= 0 && (onWatermark(latestMs + 2 * gapMs + graceMs + 1) | store.storeStreamTime());
     }
 

@@ -44,6 +44,7 @@ public final class SlidingAggregate implements Operator {
     private final LateRecords late;
     private final WindowAggregate.Folding folding;
     private final long differenceMs;
+    private final ClosingTime closing;
     private final long graceMs;
     private final @Nullable ClosedSlidingWindowEmitter closed;
     private final SlotList slots = new SlotList();
@@ -80,18 +81,20 @@ public final class SlidingAggregate implements Operator {
         this.taskProgress = context.progress();
         this.clock = context.clock();
         this.drops = context.drops();
-        this.late = LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs());
         this.folding = folding;
         this.differenceMs = windows.timeDifferenceMs();
-        this.graceMs = windows.gracePeriodMs();
+        this.closing = ClosingTime.of(context, table.store(), windows.gracePeriodMs(), 2 * differenceMs);
+        this.graceMs = closing.graceMs();
+        this.late = LateRecords.of(context, changes.isLateForwarded(), graceMs);
         store.keepIndex(2 * differenceMs);
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
-        taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::advance);
+        taskProgress.keepTime(spec.name(), () -> streamTimeMs, this::resume);
+        closing.follow(() -> streamTimeMs);
         this.closed = table.isOnClose() ? new ClosedSlidingWindowEmitter(store, table, differenceMs) : null;
-        table.declareWindows(clock, store::latestStartMs, () -> streamTimeMs - graceMs - differenceMs);
-        clock.declareTime(() -> streamTimeMs, () -> streamTimeMs - graceMs - differenceMs, graceMs);
+        table.declareWindows(clock, store::latestStartMs, () -> closing.at(streamTimeMs) - differenceMs);
+        clock.declareTime(() -> streamTimeMs, () -> closing.at(streamTimeMs) - differenceMs, graceMs);
     }
 
     /** Returns a factory for an operator that keeps its windows in {@code store}. */
@@ -107,7 +110,13 @@ public final class SlidingAggregate implements Operator {
     private void restoreTime() {
         if (streamTimeMs == TaskProgress.NONE) {
             streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
+            closing.inherit(streamTimeMs);
         }
+    }
+
+    private void resume(long timeMs) {
+        closing.inherit(timeMs);
+        advance(timeMs);
     }
 
     private void advance(long timeMs) {
@@ -124,7 +133,7 @@ public final class SlidingAggregate implements Operator {
         restoreTime();
         timestampMs = in.timestampMs();
         streamTimeMs = clock.after(streamTimeMs, timestampMs);
-        closedBeforeMs = streamTimeMs - graceMs;
+        closedBeforeMs = closing.at(streamTimeMs);
         if (clock.awaitsHeld()) {
             // The time of the store stops at the oldest held record, which still needs the window at the limit.
             store.keepLimit();
@@ -323,7 +332,7 @@ public final class SlidingAggregate implements Operator {
     @Override
     public boolean catchUp(long timeMs) {
         advance(timeMs);
-        return closed != null && closed.emit(streamTimeMs - graceMs);
+        return closed != null && closed.emit(closing.at(streamTimeMs));
     }
 
     @Override
@@ -340,7 +349,7 @@ public final class SlidingAggregate implements Operator {
 
     @Override
     public boolean endInput() {
-        long latestMs = store.latestStartMs();
+        long latestMs = closing.staysOpen() ? -1 : store.latestStartMs();
         return latestMs >= 0 && (onWatermark(latestMs + differenceMs + graceMs + 1) | store.storeStreamTime());
     }
 

@@ -4,7 +4,6 @@ import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
-import io.splashdam.streams.engine.operator.LateRecords;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -68,12 +67,7 @@ public final class WindowAggregate implements Operator {
         RawWindowStore windowed = new RawWindowStore(table.store());
 
         this.drops = context.drops();
-        this.slots = new WindowSlots(
-                windows,
-                windowed,
-                table,
-                context,
-                LateRecords.of(context, changes.isLateForwarded(), windows.gracePeriodMs()));
+        this.slots = new WindowSlots(windows, windowed, table, context, changes.isLateForwarded());
         this.closed = table.isOnClose() ? new ClosedWindowEmitter(windowed, table, windows) : null;
         this.folding = folding;
         table.declareWindows(context.clock(), windowed::latestStartMs, slots::firstOpenMs);

@@ -31,6 +31,7 @@ final class WindowSlots {
     private final RawWindowStore store;
     private final WindowedTable table;
     private final WindowSize size;
+    private final ClosingTime closing;
     private final long graceMs;
     private final long advanceMs;
     /** The start of an unlimited window, or -1 for all other windows. */
@@ -51,26 +52,37 @@ final class WindowSlots {
     private int count;
 
     WindowSlots(
-            Windows<?> windows, RawWindowStore store, WindowedTable table, OperatorContext context, LateRecords late) {
+            Windows<?> windows,
+            RawWindowStore store,
+            WindowedTable table,
+            OperatorContext context,
+            boolean isLateForwarded) {
         this.taskProgress = context.progress();
         this.clock = context.clock();
         this.store = store;
         this.table = table;
         this.size = WindowSize.of(windows);
-        this.graceMs = windows.gracePeriodMs();
+        this.closing = ClosingTime.of(context, store.entries(), windows.gracePeriodMs(), windows.size());
+        this.graceMs = closing.graceMs();
         this.advanceMs = windows instanceof TimeWindows time ? time.advanceMs() : Long.MAX_VALUE;
         this.startMs = windows instanceof UnlimitedWindows unlimited ? unlimited.startMs() : -1;
         this.own = windows instanceof TimeWindows || windows instanceof UnlimitedWindows ? null : windows;
-        this.late = late;
+        this.late = LateRecords.of(context, isLateForwarded, graceMs);
         if (taskProgress.usesWatermarks()) {
             store.useWatermarks();
         }
-        taskProgress.keepTime(store.entries().name(), () -> streamTimeMs, this::onWatermark);
+        taskProgress.keepTime(store.entries().name(), () -> streamTimeMs, this::resume);
+        closing.follow(() -> streamTimeMs);
         boolean hasKnownStarts = windows instanceof TimeWindows || windows instanceof CalendarWindows;
         clock.declareTime(() -> streamTimeMs, hasKnownStarts ? this::firstOpenMs : this::closedUpToMs, graceMs);
         if (windows instanceof TimeWindows && !late.isForwarded()) {
             clock.declareNextEffect(timeMs -> firstStartMs(timeMs - graceMs) + size.ms() + graceMs);
         }
+    }
+
+    private void resume(long timeMs) {
+        closing.inherit(timeMs);
+        onWatermark(timeMs);
     }
 
     /** Advances stream time without a record. The store keeps the closed windows until {@link #expire} is called. */
@@ -81,9 +93,12 @@ final class WindowSlots {
 
     /**
      * Advances stream time until every window that holds records is closed. Returns false if there is no such window,
-     * or if the windows never end.
+     * or if the windows never end or stay open.
      */
     boolean endInput() {
+        if (closing.staysOpen()) {
+            return false;
+        }
         long latestMs = store.latestStartMs();
         long closedAtMs = size.endMs(latestMs) + graceMs;
         if (latestMs < 0 || startMs >= 0 || closedAtMs < 0) {
@@ -128,7 +143,7 @@ final class WindowSlots {
 
     /** Returns the time up to which windows are closed: a window is closed if it ends at this time or earlier. */
     long closedUpToMs() {
-        return streamTimeMs - graceMs;
+        return closing.at(streamTimeMs);
     }
 
     long graceMs() {
@@ -207,6 +222,7 @@ final class WindowSlots {
     private void restoreTime() {
         if (streamTimeMs == TaskProgress.NONE) {
             streamTimeMs = taskProgress.usesWatermarks() ? store.streamTimeMs() : store.storedStreamTimeMs();
+            closing.inherit(streamTimeMs);
         }
     }
 
