@@ -262,7 +262,7 @@ class DeclaredTypesIT {
         }
     }
 
-    /** Returns the values for three orders of user 1, at 1, 2 and 100 seconds, a tombstone and an order without a time. */
+    /** Returns the values for three orders of user 1, at 1, 2 and 100 seconds, and for tombstones. */
     private static List<String> results(Function<KStream<String, Order>, KStream<?, ?>> steps) {
         var builder = new StreamsBuilder().withTypes(Order.class, Total.class);
         steps.apply(orders(builder).filter((id, order) -> order != null).map(KeyValue::pair))
@@ -270,7 +270,6 @@ class DeclaredTypesIT {
         try (var driver = new TopologyTestDriver(builder.build())) {
             var input = driver.createInputTopic(
                     "orders", TEXT.serializer(), JsonSerde.of(Order.class).serializer());
-            input.pipeInput("timeless", new Order(1, "c", 1000, null));
             for (int second : List.of(1, 2, 100)) {
                 input.pipeInput("o" + second, new Order(1, "c", second, Instant.ofEpochSecond(second)));
                 input.pipeInput("deleted", (Order) null);

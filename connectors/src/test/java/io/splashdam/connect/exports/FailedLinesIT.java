@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.FileSink;
@@ -13,7 +14,6 @@ import io.splashdam.connect.format.JsonLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RunOptions;
-import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
@@ -44,6 +44,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that errors and dead letters name the file, the line, the column and the value. */
 @Timeout(60)
@@ -145,24 +148,85 @@ class FailedLinesIT {
     record Sparse(String note, String city, Optional<String> country) {}
 
     @Test
-    void aMissingColumnIsReportedUnlessItsFieldIsOptional() throws Exception {
-        Path file = Files.writeString(temp.resolve("orders.csv"), "note\na\nb\n");
-        PipelineBuilder pipeline = Pipeline.builder("sparse")
-                .source("sparse", LogFiles.of(file).as(CsvLines.of(null)))
+    void aMissingColumnFailsUnlessItsFieldIsOptional() throws Exception {
+        Consumer<StreamsBuilder> copy =
+                builder -> builder.stream("sparse", Consumed.of(Sparse.class)).to("copies");
+        PipelineBuilder pipeline = reading("sparse", "id,note,city\na,b,\n", copy);
+        runBounded(pipeline);
+        assertThat(read("copies")).hasSize(1);
+
+        assertFails(
+                reading(
+                        "narrow",
+                        "id,note\na,b\n",
+                        builder -> builder.stream("narrow", Consumed.of(Sparse.class))
+                                .to("copies")),
+                "orders.csv line 2",
+                "no column for Sparse.city");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stream", "table", "global"})
+    void aRenamedColumnFailsAndCannotBeSkipped(String reader) throws Exception {
+        String topic = "renamed-" + reader;
+        Path inbox = Files.createDirectory(temp.resolve("inbox"));
+        Files.writeString(inbox.resolve("1.csv"), "id,note,city\na,b,Oslo\n");
+        PipelineBuilder pipeline = Pipeline.builder(topic)
+                .source(topic, DataFiles.feed(inbox).as(CsvLines.of("id")).withSettleMs(0))
+                .application("app", builder -> {
+                    var rows = Consumed.of(Sparse.class);
+                    switch (reader) {
+                        case "stream" -> builder.stream(topic, rows).foreach((id, row) -> {});
+                        case "table" -> builder.table(topic, rows, Materialized.as("rows"));
+                        default -> builder.globalTable(topic, rows, Materialized.as("rows"));
+                    }
+                });
+        runBounded(pipeline);
+        Files.writeString(inbox.resolve("2.csv"), "id,note,town\nc,d,Bergen\ne,f,Oslo\n");
+
+        assertFails(pipeline.set("skip", "city"), "2.csv line 2", "Sparse.city, but has id, town", "@JsonAlias");
+    }
+
+    record Visit(String page, Instant at) {}
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        renamed  | {"page":"a","time":"2026-03-02T12:00:00Z"} | Visit has no value in at
+        old      | {"at":"1969-12-31T23:59:59.999Z"}          | before 1970
+        extracted| {"at":"1900-01-01T00:00:00Z"}              | before 1970
+        """)
+    void aRecordWithoutAValidEventTimeFailsAndCanBeSkipped(String topic, String json, String cause) throws Exception {
+        String optional = "{\"at\":\"2026-03-02T12:00:00Z\"}\n";
+        Path file = Files.writeString(temp.resolve("visits.json"), optional + json + "\n");
+        Consumed<String, Visit> plain = Consumed.of(Visit.class);
+        Consumed<String, Visit> visits = topic.equals("extracted")
+                ? plain.withTimestampExtractor(
+                        (record, previous) -> ((Visit) record.value()).at().toEpochMilli())
+                : plain.withEventTime(Visit::at);
+        PipelineBuilder pipeline = Pipeline.builder(topic)
+                .source(topic, LogFiles.of(file).as(new JsonLines(null)))
+                .application("app", builder -> builder.stream(topic, visits).to(topic + "-copies"));
+
+        assertFails(pipeline, "visits.json line 2", cause);
+
+        runBounded(pipeline.set("skip", cause));
+        assertThat(read(topic + "-copies")).hasSize(1);
+        assertThat(read(topic + "-dead-letters")).map(ConsumerRecord::value).containsExactly(json);
+    }
+
+    record Required(@JsonProperty(required = true) String city) {}
+
+    @Test
+    void aRenamedJsonFieldFailsIfItIsRequired() throws IOException {
+        Path file = Files.writeString(temp.resolve("visits.json"), "{\"city\":null}\n{\"town\":\"Oslo\"}\n");
+        PipelineBuilder pipeline = Pipeline.builder("required")
+                .source("required", LogFiles.of(file).as(new JsonLines(null)))
                 .application(
                         "app",
-                        builder -> builder.stream("sparse", Consumed.of(Sparse.class))
-                                .to("copies"));
-        try (LogCapture log = new LogCapture()) {
-            runBounded(pipeline);
+                        builder -> builder.stream("required", Consumed.of(Required.class))
+                                .foreach((id, row) -> {}));
 
-            assertThat(log.text().lines())
-                    .filteredOn(line -> line.contains("no column"))
-                    .singleElement()
-                    .asString()
-                    .contains("orders.csv", "no column for Sparse.city in", "Sparse");
-        }
-        assertThat(read("copies")).map(ConsumerRecord::value).containsExactly("{\"note\":\"a\"}", "{\"note\":\"b\"}");
+        assertFails(pipeline, "visits.json line 2", "city");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.splashdam.streams.kstream;
 
 import io.splashdam.streams.AutoOffsetReset;
 import io.splashdam.streams.Topology;
+import io.splashdam.streams.kstream.internals.EventTimes;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.serde.JsonSerde;
 import java.time.Instant;
@@ -177,7 +178,7 @@ public class Consumed<K, V> {
 
     /**
      * Takes each timestamp from the value: {@code Consumed.of(Order.class).withEventTime(Order::placed)}. A record
-     * whose time is null or before 1970 is dropped and counted. A tombstone is not passed to the function, and gets the
+     * whose time is null or before 1970 fails like an unreadable one. A tombstone is not passed to the function, and gets the
      * greatest timestamp of its partition so far. Kafka Streams does not have this method.
      */
     @SuppressWarnings("unchecked")
@@ -187,8 +188,7 @@ public class Consumed<K, V> {
             if (record.value() == null) {
                 return Math.max(0, partitionTimeMs);
             }
-            Instant found = time.apply((V) record.value());
-            return found == null ? -1 : found.toEpochMilli();
+            return EventTimes.toTimestamp(time.apply((V) record.value()), record.value());
         });
     }
 

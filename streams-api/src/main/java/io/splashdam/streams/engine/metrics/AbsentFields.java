@@ -18,7 +18,6 @@ public final class AbsentFields {
 
     private final Set<String> present = new HashSet<>();
     private final Map<String, Absence> absent = new HashMap<>();
-    private final Map<String, String> missingColumns = new HashMap<>();
 
     private static final class Absence {
         long objects;
@@ -45,14 +44,6 @@ public final class AbsentFields {
         return !absent.isEmpty();
     }
 
-    /** Notes a field for which a file has no column. {@code line} names the first row of the file. */
-    public synchronized void addMissingColumn(ExpectedField field, String line) {
-        missingColumns.putIfAbsent(
-                field.label(),
-                "has found no column for " + field.label() + " in " + line
-                        + ", so no row has a value there. Add the column, or declare the field as an Optional.");
-    }
-
     /** Returns a warning for the label of each field. It follows the name of the step in a sentence. */
     synchronized Map<String, String> warnings() {
         Map<String, String> warnings = new TreeMap<>();
@@ -67,7 +58,6 @@ public final class AbsentFields {
                 warnings.put(label, finding + ". Correct the name, or declare the field as an Optional.");
             }
         });
-        warnings.putAll(missingColumns);
         return warnings;
     }
 }

@@ -9,8 +9,8 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.JsonClass;
-import io.splashdam.streams.engine.source.LineHeader;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.SerializationException;
 
 /** Checks that the values of an input fit their class (ADRs 182 and 229). Owned by the task's thread. */
@@ -20,6 +20,8 @@ final class InputValues {
 
     /** One in so many of the other records is examined. */
     private static final int SAMPLE_INTERVAL = 1_021;
+
+    private static final int MAX_NAMED_COLUMNS = 10;
 
     private final String source;
     private final AbsentFields absent;
@@ -49,9 +51,6 @@ final class InputValues {
         if (includesAll || origin.hasLine() || value.isHandedOver()) {
             expectReadable(record);
         }
-        if (isJson && origin.isFirstRow()) {
-            checkColumns(record, codec, String.valueOf(LineHeader.describe(origin.line())));
-        }
         if (isJson && !hasSeenAllFields && --untilSample <= 0) {
             examine(value, codec);
         }
@@ -77,23 +76,32 @@ final class InputValues {
         }
     }
 
-    /** A missing column is no error unless it is misspelled, because a later operator may fill its field. */
-    private void checkColumns(Row record, Codec<?> codec, String line) {
-        Field value = record.value();
+    /**
+     * Called before the operators get the first row of a file with fixed columns. That row cannot be skipped, because all other rows
+     * lack the column too.
+     */
+    void expectColumns(Field value, Codec<?> codec, Origin origin) {
         JsonClass row = codec.format().jsonClass();
-        List<ExpectedField> missing = codec.expectedFields(value.bytes(), value.at(), value.length()).stream()
-                .filter(field -> row != null && row.type().isAssignableFrom(field.owner()))
-                .filter(field -> !field.isPresent() && !field.isOptional())
-                .toList();
-        for (ExpectedField field : missing) {
-            String similar = field.similarName();
-            if (similar != null) {
-                var misspelled = new SerializationException(
-                        "the file has no column for " + field.label() + ", but has " + similar + "; add @JsonAlias(\""
-                                + similar + "\") if that is the column, or else declare the field as an Optional");
-                throw OperatorFailure.ofRow(source, record, new UnreadableRecord(misspelled));
-            }
-            absent.addMissingColumn(field, line);
+        if (row == null || !codec.readsJson() || value.length() < 0) {
+            return;
         }
+        for (ExpectedField field : codec.expectedFields(value.bytes(), value.at(), value.length())) {
+            if (row.type().isAssignableFrom(field.owner()) && !field.isPresent() && !field.isOptional()) {
+                throw new OperatorFailure(source, origin, new UnreadableRecord(noColumn(field)));
+            }
+        }
+    }
+
+    private static SerializationException noColumn(ExpectedField field) {
+        String similar = field.similarName();
+        List<String> unused = similar != null ? List.of(similar) : field.unknown();
+        String named = unused.stream().limit(MAX_NAMED_COLUMNS).collect(Collectors.joining(", "));
+        String remedy = unused.isEmpty()
+                ? "; add the column,"
+                : ", but has " + named + (unused.size() > MAX_NAMED_COLUMNS ? " and more" : "")
+                        + "; add @JsonAlias(\"" + (unused.size() == 1 ? named : "COLUMN")
+                        + "\") to the field if its column has another name,";
+        return new SerializationException(
+                "the file has no column for " + field.label() + remedy + " or else declare the field as an Optional");
     }
 }

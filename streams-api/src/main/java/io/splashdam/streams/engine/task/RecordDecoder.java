@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.kstream.internals.EventTimes;
 import java.util.List;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.header.Headers;
@@ -34,12 +35,16 @@ final class RecordDecoder {
 
     private final boolean hasSourceRecords;
 
+    /** True if only the timestamp -1 drops a record. In Kafka Streams, each time before 1970 does. */
+    private final boolean refusesEarlyTimes;
+
     /** @param hasSourceRecords true if the records are those of a source topic, even if they have passed an exchange */
     RecordDecoder(SourceNode node, RecordFormat format, boolean hasSourceRecords, FailurePolicy policy) {
         this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
         this.isEager = policy.isDeserializingEagerly() || extractor != null || format.usesHeaders();
         this.rewritesKeys = hasSourceRecords && !Codecs.isStandard(format.key());
         this.hasSourceRecords = hasSourceRecords;
+        this.refusesEarlyTimes = policy.isSupervised();
         this.isSender = node.route() instanceof KeyRoute.Sent;
     }
 
@@ -83,6 +88,9 @@ final class RecordDecoder {
         }
         if (extractor != null) {
             long timestampMs = extractor.timeMs(origin, row, partitionTimeMs);
+            if (timestampMs < -1 && refusesEarlyTimes) {
+                throw EventTimes.tooEarly(timestampMs);
+            }
             return timestampMs < 0 ? null : row.withTimestamp(timestampMs);
         }
         if (row.timestampMs() < 0) {

@@ -382,6 +382,9 @@ public final class TaskInput {
 
     /** Returns false if the record has been dropped. */
     private boolean forward() {
+        if (origin.isFirstRow() && inputValues != null && format.hasValues()) {
+            inputValues.expectColumns(raw.value(), format.value(), origin);
+        }
         Row row = next;
         if (failure == null) {
             try {
