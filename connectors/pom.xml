@@ -10,8 +10,8 @@
   <name>Splashdam :: connectors</name>
   <description>Sources and sinks for files, databases, HTTP and topics of other clusters.</description>
   <properties>
-    <!-- Most of these tests wait for brokers and processes. -->
-    <test.forks>${waiting.test.forks}</test.forks>
+    <!-- Most of these tests wait for brokers and processes, and little else runs beside this module. -->
+    <test.forks>${lone.test.forks}</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-pipeline</artifactId></dependency>

@@ -2,6 +2,7 @@ package io.splashdam.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import com.google.protobuf.Message;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
@@ -89,7 +90,7 @@ class GeneratedClassesIT {
     @ParameterizedTest
     @EnumSource(
             value = StringType.class,
-            names = {"CharSequence", "String"})
+            names = {"String"})
     void classesOfAvrosCompilerFindTheirFiles(StringType strings) throws Exception {
         var parser = new SchemaParser();
         for (String name : List.of("currency", "money", "line", "order")) {
@@ -123,6 +124,15 @@ class GeneratedClassesIT {
             assertThat(copy(serde, "events", "back", "use.latest.version", true))
                     .isEqualTo(second + " " + withTax);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = StringType.class,
+            names = {"CharSequence"})
+    @Tag("soak")
+    void classesOfAvrosCompilerFindTheirFilesWithCharSequences(StringType strings) throws Exception {
+        classesOfAvrosCompilerFindTheirFiles(strings);
     }
 
     /** For the options of {@code due}, see https://github.com/confluentinc/schema-registry/issues/4470. */

@@ -4,6 +4,7 @@ import static io.splashdam.streams.HeldBeforeJoinIT.writeFinalWindows;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Aggregator;
 import io.splashdam.streams.kstream.EmitStrategy;
@@ -39,7 +40,7 @@ class CatchUpAfterHoldIT {
     Path temp;
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, orders", "EMBEDDED, payments", "MEMBER, orders"})
+    @CsvSource({"EMBEDDED, orders", "EMBEDDED, payments"})
     void windowGetsTheUnmatchedRecordsThatADelayHasKeptInAJoin(Mode mode, String delayedTopic) throws Exception {
         try (Rig rig = new Rig(temp, Map.of("group.initial.rebalance.delay.ms", "0")).withoutWait()) {
             List.of("orders", "payments").forEach(topic -> rig.client.createTopic(topic, 4, Map.of()));
@@ -74,6 +75,13 @@ class CatchUpAfterHoldIT {
             assertThat(app.endInput(Rig.TIMEOUT)).isTrue();
             assertThat(rig.lines.values("out")).hasSize(20).containsOnly("10");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MEMBER, orders"})
+    @Tag("soak")
+    void windowGetsTheUnmatchedRecordsThatADelayHasKeptInAJoinOverTcp(Mode mode, String delayedTopic) throws Exception {
+        windowGetsTheUnmatchedRecordsThatADelayHasKeptInAJoin(mode, delayedTopic);
     }
 
     @ParameterizedTest

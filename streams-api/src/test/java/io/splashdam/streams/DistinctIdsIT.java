@@ -33,7 +33,7 @@ class DistinctIdsIT {
 
     @Test
     void allIdsAreRememberedAlsoAfterARestart() throws Exception {
-        int records = Soak.size(50_000, 400);
+        int records = Soak.size(50_000, 100);
         assertThat(run(records, 1)).isEqualTo((long) records * IDS_PER_RECORD);
         // Repeats each hundredth record, and adds a new one.
         assertThat(run(records + 1, 100)).isEqualTo((records + 1L) * IDS_PER_RECORD);
@@ -44,6 +44,7 @@ class DistinctIdsIT {
         Process process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-Xmx256m",
+                        "-XX:TieredStopAtLevel=" + (Soak.isOn() ? 4 : 1),
                         "-XX:+ExitOnOutOfMemoryError",
                         "-cp",
                         System.getProperty("java.class.path"),

@@ -44,7 +44,7 @@ class DueAtOnceIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, false, false", "EMBEDDED, true, false", "EMBEDDED, false, true", "MEMBER, false, false"})
+    @CsvSource({"EMBEDDED, false, false", "EMBEDDED, true, false", "EMBEDDED, false, true"})
     void expiryContinuesInOrderAfterAFailure(Mode mode, boolean hasWatermarks, boolean isRepartitioned)
             throws Exception {
         int rows = 3_000;
@@ -86,6 +86,14 @@ class DueAtOnceIT {
             assertThat(rig.lines.values("out")).isEqualTo(expected);
             assertThat(deletions).as("some steps were committed").hasValueLessThan(2 * rows);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MEMBER, false, false"})
+    @Tag("soak")
+    void expiryContinuesInOrderAfterAFailureOverTcp(Mode mode, boolean hasWatermarks, boolean isRepartitioned)
+            throws Exception {
+        expiryContinuesInOrderAfterAFailure(mode, hasWatermarks, isRepartitioned);
     }
 
     /** The rows are half as large as the heap. */

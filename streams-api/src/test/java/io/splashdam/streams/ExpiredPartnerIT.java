@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.embedded.Embedded;
@@ -142,7 +143,7 @@ class ExpiredPartnerIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, rocksDB", "EMBEDDED, in_memory", "STANDALONE, in_memory", "MEMBER, rocksDB"})
+    @CsvSource({"EMBEDDED, rocksDB", "EMBEDDED, in_memory"})
     void heldWindowOutlastsAWeekOfTheOtherInput(Mode mode, String store) throws Exception {
         try (Rig rig = new Rig(temp).withoutWait()) {
             Consumer<StreamsBuilder> topology = builder -> finalResults(builder, "in")
@@ -175,6 +176,13 @@ class ExpiredPartnerIT {
                         .isPositive());
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STANDALONE, in_memory", "MEMBER, rocksDB"})
+    @Tag("soak")
+    void heldWindowOutlastsAWeekOfTheOtherInputOverTcp(Mode mode, String store) throws Exception {
+        heldWindowOutlastsAWeekOfTheOtherInput(mode, store);
     }
 
     @ParameterizedTest

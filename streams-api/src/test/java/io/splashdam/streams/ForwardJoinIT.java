@@ -190,7 +190,7 @@ class ForwardJoinIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"inner", "watermarks", "self", "same right"})
+    @ValueSource(strings = {"inner"})
     void twoInstancesShareTheTasks(String shape) throws Exception {
         write(200);
         List<KafkaStreams> instances = Stream.of("one", "two")
@@ -207,6 +207,13 @@ class ForwardJoinIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"watermarks", "self", "same right"})
+    @Tag("soak")
+    void twoInstancesShareTheTasksInFurtherCases(String shape) throws Exception {
+        twoInstancesShareTheTasks(shape);
+    }
+
+    @ParameterizedTest
     @Tag("soak")
     @ValueSource(strings = {"left", "chain", "each other", "with left", "with right", "stream", "regrouped", "windows"})
     void twoInstancesShareTheTasksOfFurtherShapes(String shape) throws Exception {
@@ -214,8 +221,7 @@ class ForwardJoinIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"MEMBER, unfiltered, inner", "EMBEDDED, none, inner", "MEMBER, none, self", "EMBEDDED, none, same right"
-    })
+    @CsvSource({"MEMBER, unfiltered, inner", "EMBEDDED, none, inner", "EMBEDDED, none, same right"})
     void filterOrJoinIsAddedLater(Mode mode, String before, String after) throws Exception {
         write(100);
         run(mode, before);
@@ -224,6 +230,13 @@ class ForwardJoinIT {
         run(mode, after);
 
         assertThat(finalRows(rig.lines.values("out"))).isNotEmpty().isEqualTo(finalRows(expected(after)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MEMBER, none, self"})
+    @Tag("soak")
+    void filterOrJoinIsAddedLaterOverTcp(Mode mode, String before, String after) throws Exception {
+        filterOrJoinIsAddedLater(mode, before, after);
     }
 
     public record Item(String partner) {}

@@ -3,6 +3,7 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Consumed;
@@ -70,7 +71,7 @@ class ForwardResultsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    @EnumSource(names = {"EMBEDDED"})
     void recordIsJoinedWithTheCountOfTheEarlierOnesAlsoAfterAFilterIsAdded(Mode mode) throws Exception {
         writeTransfers(0, RECORDS / 2);
         run(mode, builder -> joinWithCounts(builder.stream("requests")));
@@ -86,6 +87,13 @@ class ForwardResultsIT {
                         + IntStream.range(0, i)
                                 .filter(earlier -> account(earlier + 1).equals(account(i)))
                                 .count()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MEMBER"})
+    @Tag("soak")
+    void recordIsJoinedWithTheCountOfTheEarlierOnesAlsoAfterAFilterIsAddedOverTcp(Mode mode) throws Exception {
+        recordIsJoinedWithTheCountOfTheEarlierOnesAlsoAfterAFilterIsAdded(mode);
     }
 
     @Test
@@ -130,7 +138,7 @@ class ForwardResultsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    @EnumSource(names = {"EMBEDDED"})
     void secondJoinThatIsAddedLaterFindsTheEarlierRows(Mode mode) throws Exception {
         IntStream.range(0, ACCOUNTS).forEach(i -> rig.lines.writeByKey("accounts", account(i), account(i), 0));
         run(mode, builder -> joinSender(builder, builder.table("accounts")).to("out"));
@@ -143,7 +151,14 @@ class ForwardResultsIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    @EnumSource(names = {"MEMBER"})
+    @Tag("soak")
+    void secondJoinThatIsAddedLaterFindsTheEarlierRowsOverTcp(Mode mode) throws Exception {
+        secondJoinThatIsAddedLaterFindsTheEarlierRows(mode);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED"})
     void secondJoinCanBeRemovedAndAddedAgain(Mode mode) throws Exception {
         IntStream.range(0, ACCOUNTS).forEach(i -> rig.lines.writeByKey("accounts", account(i), account(i), 0));
         run(mode, ForwardResultsIT::joinBothAccounts);
@@ -156,6 +171,13 @@ class ForwardResultsIT {
         run(mode, ForwardResultsIT::joinBothAccounts);
 
         assertThat(rig.lines.values("out")).containsExactly("a1 a0new");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MEMBER"})
+    @Tag("soak")
+    void secondJoinCanBeRemovedAndAddedAgainOverTcp(Mode mode) throws Exception {
+        secondJoinCanBeRemovedAndAddedAgain(mode);
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.splashdam.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.engine.task.PartitionHash;
@@ -245,7 +246,7 @@ class GrowingTopicsIT {
 
     /** Watermarks, delays and retries have stores too, but these do not depend on which keys a partition has. */
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "MEMBER, false", "MEMBER, true"})
+    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "MEMBER, true"})
     void stateBehindAFixedRepartitioningOutlivesNewPartitions(Mode mode, boolean isRestarted) throws Exception {
         Consumer<StreamsBuilder> topology = builder -> builder.stream(
                         "in", Consumed.<String, String>as("in").withWatermarks(Watermarks.ascending()))
@@ -278,6 +279,13 @@ class GrowingTopicsIT {
         writeToEachPartition(4, 210);
 
         Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("0: 2", "100: 6"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MEMBER, false"})
+    @Tag("soak")
+    void stateBehindAFixedRepartitioningOutlivesNewPartitionsOverTcp(Mode mode, boolean isRestarted) throws Exception {
+        stateBehindAFixedRepartitioningOutlivesNewPartitions(mode, isRestarted);
     }
 
     private void writeToEachPartition(int partitions, long... timestampsMs) {

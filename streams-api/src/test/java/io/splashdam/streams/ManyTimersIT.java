@@ -31,7 +31,7 @@ class ManyTimersIT {
 
     @Test
     void eachTimerFiresOnce() throws Exception {
-        int keys = Soak.size(1_000_000, 100_000);
+        int keys = Soak.size(1_000_000, 20_000);
 
         assertThat(run(keys, START_MS)).isZero();
         assertThat(run(1, START_MS + 2 * SILENCE.toMillis())).isEqualTo(keys);
@@ -43,6 +43,7 @@ class ManyTimersIT {
         Process process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-Xmx256m",
+                        "-XX:TieredStopAtLevel=" + (Soak.isOn() ? 4 : 1),
                         "-XX:+ExitOnOutOfMemoryError",
                         "-cp",
                         System.getProperty("java.class.path"),

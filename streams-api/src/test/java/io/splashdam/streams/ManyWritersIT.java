@@ -30,7 +30,7 @@ class ManyWritersIT {
     Path temp;
 
     @ParameterizedTest
-    @CsvSource({"MEMBER, 300, exactly_once_v2, false", "EMBEDDED, 900, exactly_once_v2, true"})
+    @CsvSource({"EMBEDDED, 900, exactly_once_v2, true"})
     void aRestartContinuesWithinTheRecordsOfEachWriter(Rig.Mode mode, int writers, String guarantee, boolean isLarge)
             throws InterruptedException {
         try (Rig rig = new Rig(temp);
@@ -66,6 +66,14 @@ class ManyWritersIT {
                             .toList());
             assertThat(rig.client.partitionCount("app-writer-progress") > 0).isEqualTo(isLarge);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MEMBER, 300, exactly_once_v2, false"})
+    @Tag("soak")
+    void aRestartContinuesWithinTheRecordsOfEachWriterOverTcp(Rig.Mode mode, int writers, String guarantee, boolean isLarge)
+            throws InterruptedException {
+        aRestartContinuesWithinTheRecordsOfEachWriter(mode, writers, guarantee, isLarge);
     }
 
     @Tag("soak")

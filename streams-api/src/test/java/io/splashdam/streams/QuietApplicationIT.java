@@ -189,7 +189,7 @@ class QuietApplicationIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EMBEDDED", "STANDALONE"})
+    @EnumSource(names = {"EMBEDDED"})
     void oldVersionsAreNotCompactedUntilAllTasksHaveRecentOnes(Mode mode) throws Exception {
         try (Rig rig = open(Map.of("log.cleaner.backoff.ms", "1h", "log.roll.ms", "1"));
                 LogCapture log = new LogCapture()) {
@@ -231,6 +231,13 @@ class QuietApplicationIT {
                         .containsEntry("min.compaction.lag.ms", key.equals("a") ? "9223372036854775806" : "172800000");
             }
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STANDALONE"})
+    @Tag("soak")
+    void oldVersionsAreNotCompactedUntilAllTasksHaveRecentOnesOverTcp(Mode mode) throws Exception {
+        oldVersionsAreNotCompactedUntilAllTasksHaveRecentOnes(mode);
     }
 
     /** The only partition of the input is recent, and says nothing about the tasks behind the exchange. */
@@ -307,7 +314,7 @@ class QuietApplicationIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    @EnumSource(names = {"EMBEDDED"})
     void lostOffsetIsRefusedUntilItIsSet(Mode mode) throws Exception {
         try (Rig rig = new Rig(temp).withoutWait();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
@@ -333,6 +340,13 @@ class QuietApplicationIT {
             run(rig, mode);
             assertThat(counts(rig)).containsExactlyInAnyOrder("a=10", "d=11");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MEMBER"})
+    @Tag("soak")
+    void lostOffsetIsRefusedUntilItIsSetOverTcp(Mode mode) throws Exception {
+        lostOffsetIsRefusedUntilItIsSet(mode);
     }
 
     @ParameterizedTest

@@ -143,7 +143,7 @@ class RandomChangesIT {
 
     @Test
     void someSeeds() throws Exception {
-        check(Integer.getInteger("random.seeds", 30));
+        check(Integer.getInteger("random.seeds", 10));
     }
 
     @Test

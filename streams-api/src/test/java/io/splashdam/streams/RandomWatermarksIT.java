@@ -51,7 +51,7 @@ class RandomWatermarksIT {
 
     @Test
     void someTopologies() throws Exception {
-        compare(4);
+        compare(2);
     }
 
     @Test

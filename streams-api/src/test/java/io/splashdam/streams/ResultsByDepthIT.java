@@ -4,6 +4,7 @@ import static io.splashdam.streams.Rig.catchUp;
 import static io.splashdam.streams.Rig.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.KStream;
@@ -59,7 +60,7 @@ class ResultsByDepthIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    @EnumSource(names = {"EMBEDDED"})
     void answerFindsItsRequest(Mode mode) throws Exception {
         request(0, REQUESTS / 2);
         KafkaStreams first = rig.start(mode, ResultsByDepthIT::joinThroughTopic, "heartbeat.interval.ms", 100);
@@ -71,6 +72,13 @@ class ResultsByDepthIT {
         request(REQUESTS / 2, REQUESTS);
 
         eventually(() -> assertThat(rig.lines.values("out")).hasSize(REQUESTS).doesNotHaveDuplicates());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MEMBER"})
+    @Tag("soak")
+    void answerFindsItsRequestOverTcp(Mode mode) throws Exception {
+        answerFindsItsRequest(mode);
     }
 
     @ParameterizedTest

@@ -108,7 +108,7 @@ class UnsortedInputIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, false", "MEMBER, true"})
+    @CsvSource({"EMBEDDED, false"})
     void orderOfABacklogDoesNotMatter(Mode mode, boolean hasWatermarks) throws Exception {
         List<Event> events = sortedEvents();
         List<String> expected = resultsWithoutHolds(events);
@@ -119,6 +119,13 @@ class UnsortedInputIT {
             assertThat(end(rig, rig.start(mode, builder -> operators(builder, hasWatermarks))))
                     .containsExactlyInAnyOrderElementsOf(expected);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MEMBER, true"})
+    @Tag("soak")
+    void orderOfABacklogDoesNotMatterOverTcp(Mode mode, boolean hasWatermarks) throws Exception {
+        orderOfABacklogDoesNotMatter(mode, hasWatermarks);
     }
 
     @ParameterizedTest

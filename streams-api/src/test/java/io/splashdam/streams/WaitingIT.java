@@ -58,7 +58,7 @@ class WaitingIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    @EnumSource(names = {"MEMBER"})
     void healthNamesAnOpenTransaction(Mode mode) throws IOException {
         var open = openTransaction("early", 1);
         write(0, "key", "late", 2);
@@ -69,6 +69,13 @@ class WaitingIT {
         open.commitTransaction();
         eventually(() -> assertThat(rig.lines.values("out")).containsExactly("early", "late"));
         eventually(() -> assertThat(get(server, "health")).doesNotContain("has waited"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED"})
+    @Tag("soak")
+    void healthNamesAnOpenTransactionEmbedded(Mode mode) throws IOException {
+        healthNamesAnOpenTransaction(mode);
     }
 
     @Test

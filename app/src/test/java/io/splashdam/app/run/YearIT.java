@@ -34,9 +34,16 @@ class YearIT {
     private record Use(long logBytes, long stateBytes) {}
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @ValueSource(booleans = {true})
     void sumsAreExactAfterAMonth(boolean isEmbedded) throws Exception {
         run(isEmbedded, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false})
+    @Tag("soak")
+    void sumsAreExactAfterAMonthOverTcp(boolean isEmbedded) throws Exception {
+        sumsAreExactAfterAMonth(isEmbedded);
     }
 
     @ParameterizedTest

@@ -2,6 +2,8 @@ package io.splashdam.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.splashdam.broker.process.Soak;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.connect.CollectingOutput;
@@ -38,11 +40,12 @@ class FilesAgainstDuckDbTest {
     private Random random;
 
     static IntStream seeds() {
-        return IntStream.range(0, Boolean.getBoolean("soak") ? 200 : 30);
+        return IntStream.range(0, Soak.size(200, 10));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("scaled")
     void dialectsOfCsv(int seed) throws Exception {
         random = new Random(seed * 7919L);
         String lineEnd = pick("\n", "\r\n");
@@ -108,6 +111,7 @@ class FilesAgainstDuckDbTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("scaled")
     void partitionsThatDuckDbHasWritten(int seed) throws Exception {
         random = new Random(seed * 7919L);
         String type = List.of("csv", "json", "parquet").get(seed % 3);

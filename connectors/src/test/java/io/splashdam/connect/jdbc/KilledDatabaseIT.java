@@ -57,11 +57,18 @@ class KilledDatabaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sqlite", "h2"})
+    @ValueSource(strings = {"sqlite"})
     void sinksFinishTheirWritesAfterSigterm(String product) throws Exception {
         String output = writeUntil(createTables(product), ProcessHandle::destroy);
 
         assertThat(output).contains("a has closed", "b has closed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"h2"})
+    @Tag("soak")
+    void sinksFinishTheirWritesAfterSigtermOnH2(String product) throws Exception {
+        sinksFinishTheirWritesAfterSigterm(product);
     }
 
     private String createTables(String product) throws SQLException {

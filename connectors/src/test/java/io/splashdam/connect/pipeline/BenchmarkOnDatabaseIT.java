@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.process.Soak;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.provider.MethodSource;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
@@ -40,7 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Includes a sink that is defined in Java in a benchmark, after the real pipeline has written its table. */
 @ParameterizedClass
-@ValueSource(strings = {"postgresql", "sqlite"})
+@MethodSource("products")
+@Tag("scaled")
 class BenchmarkOnDatabaseIT {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
@@ -76,6 +80,10 @@ class BenchmarkOnDatabaseIT {
                         "sales",
                         JdbcSink.into(Database.at(url), "sales").upserting("id").creatingTable(),
                         Order.class);
+    }
+
+    static List<String> products() {
+        return Soak.isOn() ? List.of("postgresql", "sqlite") : List.of("sqlite");
     }
 
     @BeforeEach

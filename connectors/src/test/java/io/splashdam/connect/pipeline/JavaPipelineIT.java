@@ -132,7 +132,7 @@ class JavaPipelineIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @ValueSource(booleans = {false})
     void plansRunsQueriesAndResets(boolean isRemote) throws Exception {
         appendOrders(90, 120);
         LogConnection log = isRemote ? LogConnection.to(splashdam.listen(0), Map.of()) : Embedded.on(splashdam);
@@ -172,6 +172,13 @@ class JavaPipelineIT {
             assertThat(written()).containsExactlyInAnyOrderElementsOf(HOURS);
             assertThat(pipeline.app("hours").store("totals").get("Bern")).isEqualTo(60L);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true})
+    @Tag("soak")
+    void plansRunsQueriesAndResetsOverTcp(boolean isRemote) throws Exception {
+        plansRunsQueriesAndResets(isRemote);
     }
 
     @ParameterizedTest

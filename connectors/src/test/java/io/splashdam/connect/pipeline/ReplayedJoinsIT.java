@@ -3,6 +3,7 @@ package io.splashdam.connect.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
@@ -98,15 +99,7 @@ class ReplayedJoinsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "source, source, direct",
-        "producer, source, direct",
-        "source, producer, direct",
-        "source, source, mapped",
-        "source, source, cleaned rows",
-        "source, source, cleaned orders",
-        "source, source, timed orders"
-    })
+    @CsvSource({"source, source, direct", "source, producer, direct", "source, source, cleaned rows"})
     void replayRepeatsTheJoinsOfEachNight(String rows, String orders, String way) throws Exception {
         rowOrigin = rows;
         orderOrigin = orders;
@@ -120,9 +113,16 @@ class ReplayedJoinsIT {
         assertThat(results()).isEqualTo(PRICES);
     }
 
+    @ParameterizedTest
+    @CsvSource({"producer, source, direct", "source, source, mapped", "source, source, cleaned orders", "source, source, timed orders"})
+    @Tag("soak")
+    void replayRepeatsTheJoinsOfEachNightInFurtherCases(String rows, String orders, String way) throws Exception {
+        replayRepeatsTheJoinsOfEachNight(rows, orders, way);
+    }
+
     /** The replay fails behind a commit. A new shop and its backdated order arrive before it continues. */
     @ParameterizedTest
-    @CsvSource({"source, false", "producer, false", "source, true"})
+    @CsvSource({"source, false", "source, true"})
     void interruptedReplayRepeatsTheJoins(String rows, boolean beginsAgain) throws Exception {
         rowOrigin = rows;
         PipelineBuilder definition = prices("direct", joined -> toResults(joined.processValues(FailAtOrder5::new)));
@@ -145,6 +145,13 @@ class ReplayedJoinsIT {
                 .hasSize(PRICES.size() + 2)
                 .containsAllEntriesOf(PRICES)
                 .containsAllEntriesOf(Map.of("10", "e1", "11", "a4"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"producer, false"})
+    @Tag("soak")
+    void interruptedReplayRepeatsTheJoinsInFurtherCases(String rows, boolean beginsAgain) throws Exception {
+        interruptedReplayRepeatsTheJoins(rows, beginsAgain);
     }
 
     private static final class FailAtOrder5 extends ContextualFixedKeyProcessor<String, String, String> {
@@ -244,7 +251,7 @@ class ReplayedJoinsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"source, source", "source, producer", "producer, producer"})
+    @CsvSource({"source, producer"})
     void replayRepeatsTheJoinsOfAService(String rows, String orders) throws Exception {
         rowOrigin = rows;
         orderOrigin = orders;
@@ -274,6 +281,13 @@ class ReplayedJoinsIT {
 
         assertThat(run(definition)).isEmpty();
         assertThat(results()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"source, source", "producer, producer"})
+    @Tag("soak")
+    void replayRepeatsTheJoinsOfAServiceInFurtherCases(String rows, String orders) throws Exception {
+        replayRepeatsTheJoinsOfAService(rows, orders);
     }
 
     /** A service never reaches the end of its input, and its producers continue while it is stopped. */
@@ -392,7 +406,7 @@ class ReplayedJoinsIT {
 
     /** The first application has read the orders when the second one fails, which has not committed their shop. */
     @ParameterizedTest
-    @CsvSource({"source, false", "source, true", "producer, false", "producer, true"})
+    @CsvSource({"source, false", "producer, true"})
     void restartKeepsRowsBeforeTheOrdersThatAreOnTheirWay(String rows, boolean recalculates) throws Exception {
         rowOrigin = rows;
         orderOrigin = "producer";
@@ -417,6 +431,13 @@ class ReplayedJoinsIT {
 
         assertThat(run(definition)).isEmpty();
         assertThat(results()).isEqualTo(Map.of("0", "a1", "1", "b1", "2", "new", "3", "later"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"source, true", "producer, false"})
+    @Tag("soak")
+    void restartKeepsRowsBeforeTheOrdersThatAreOnTheirWayInFurtherCases(String rows, boolean recalculates) throws Exception {
+        restartKeepsRowsBeforeTheOrdersThatAreOnTheirWay(rows, recalculates);
     }
 
     /** No start has seen the row, and no order is left for the next one. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Broker;
@@ -66,7 +67,7 @@ class PlanBesideServiceIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @ValueSource(booleans = {true})
     void thePlanBeginsWithItsAnswerAndTheServiceContinues(boolean isEmbedded) throws Exception {
         var input = new ShopFiles(directory);
         input.addMany("a", 20);
@@ -94,6 +95,13 @@ class PlanBesideServiceIT {
             }
             assertThat(input.found(RUNNING)).isEqualTo(input.expected(RUNNING));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false})
+    @Tag("soak")
+    void thePlanBeginsWithItsAnswerAndTheServiceContinuesOverTcp(boolean isEmbedded) throws Exception {
+        thePlanBeginsWithItsAnswerAndTheServiceContinues(isEmbedded);
     }
 
     private void awaitSent(int count) {

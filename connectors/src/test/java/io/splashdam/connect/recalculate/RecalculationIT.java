@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.file.FileSink;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
@@ -343,10 +344,11 @@ class RecalculationIT extends ShopFixture {
     }
 
     @Test
+    @Tag("scaled")
     void recalculationCanBeKilledBeforeEachStep() throws Exception {
         run(program(SPLIT));
         boolean isKilled = true;
-        for (int changes = 0; isKilled; changes++) {
+        for (int changes = 0; isKilled; changes += Soak.isOn() ? 1 : 3) {
             input.correct("march", 0, 1000 + changes);
             try (Pipeline pipeline = program(SPLIT).build(DyingLog.after(changes, Embedded.on(splashdam)))) {
                 pipeline.recalculate();

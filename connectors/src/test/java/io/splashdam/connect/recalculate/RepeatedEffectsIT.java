@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.splashdam.broker.process.Soak;
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.DataFiles;
@@ -163,7 +165,7 @@ class RepeatedEffectsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @ValueSource(booleans = {true})
     void alertsThatTheWallClockHasFiredAreNotSentAgain(boolean regroups) throws Exception {
         log.createTopicIfAbsent("beats", 3, Map.of("retention.ms", "-1"));
         beat("a", "b", "c");
@@ -182,6 +184,13 @@ class RepeatedEffectsIT {
         }
 
         assertThat(pager.received()).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false})
+    @Tag("soak")
+    void alertsThatTheWallClockHasFiredAreNotSentAgainInFurtherCases(boolean regroups) throws Exception {
+        alertsThatTheWallClockHasFiredAreNotSentAgain(regroups);
     }
 
     /** The second version has one more step, which changes the generated names. */
@@ -342,13 +351,15 @@ class RepeatedEffectsIT {
     }
 
     @Test
+    @Tag("scaled")
     void recalculationAndReplayCanBeKilledBeforeEachStep() throws Exception {
         click(1, 2);
         run(program(FIRST));
         boolean isKilled = true;
-        for (int changes = 0; isKilled; changes++) {
-            int hour = 3 + changes;
-            var version = new Visits(changes % 2, 6 + changes);
+        for (int round = 0; isKilled; round++) {
+            int changes = Soak.isOn() ? round : 3 * round;
+            int hour = 3 + round;
+            var version = new Visits(round % 2, 6 + round);
             click(hour, hour);
             try (Pipeline pipeline =
                     program(version).recalculateOnChange().build(DyingLog.after(changes, Embedded.on(splashdam)))) {
@@ -440,6 +451,7 @@ class RepeatedEffectsIT {
     }
 
     @Test
+    @Tag("soak")
     void shareGroupSkipsOnAClusterToo() throws Exception {
         click(1, 3);
         try (LogConnection cluster = LogConnection.to(splashdam.listen(0), Map.of())) {

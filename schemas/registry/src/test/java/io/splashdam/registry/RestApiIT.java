@@ -356,6 +356,7 @@ class RestApiIT {
     }
 
     @Test
+    @Tag("soak")
     void hundredsOfEventTypesAreComparedWithManyVersions() {
         String next = alternatives(i -> "{'type':'object','required':['k'],'properties':{'k':{'const':'e" + i + "'}}}");
 

@@ -1,5 +1,6 @@
 package io.splashdam.state.memory;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.ValueLayout;
 import io.splashdam.state.store.RawStore;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MemoryStoreTest {
     /** Repeat one: {@code mvn -pl state-store test -Dtest=MemoryStoreTest}; the seed is in the test's name. */
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2, 3})
     void cacheAndBackendEqualASortedMap(long seed) {
         Random random = new Random(seed);
         StoreWalk walk = new StoreWalk(random, 1 + random.nextInt(500));
@@ -37,5 +38,12 @@ class MemoryStoreTest {
             }
         }
         walk.compare(store);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {4, 5, 6, 7, 8})
+    @Tag("soak")
+    void cacheAndBackendEqualASortedMapWithFurtherSeeds(long seed) {
+        cacheAndBackendEqualASortedMap(seed);
     }
 }

@@ -3,6 +3,7 @@ package io.splashdam.state.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StateException;
 import io.splashdam.state.StoreFormat;
@@ -65,7 +66,7 @@ class RocksStoreTest {
 
     /** Repeat one: {@code mvn -pl state-store test -Dtest=RocksStoreTest}; the seed is in the test's name. */
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @ValueSource(longs = {1, 2})
     void equalsASortedMapAfterReopening(long seed) {
         Random random = new Random(seed);
         StoreWalk walk = new StoreWalk(random, 1 + random.nextInt(2_000));
@@ -96,6 +97,13 @@ class RocksStoreTest {
         }
         walk.compare(stores.store("a"));
         stores.close();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {3, 4, 5, 6})
+    @Tag("soak")
+    void equalsASortedMapAfterReopeningWithFurtherSeeds(long seed) {
+        equalsASortedMapAfterReopening(seed);
     }
 
     /**

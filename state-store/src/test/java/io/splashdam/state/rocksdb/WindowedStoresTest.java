@@ -2,6 +2,7 @@ package io.splashdam.state.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
@@ -49,7 +50,7 @@ class WindowedStoresTest {
 
     /** Repeat one: {@code mvn -pl state-store test -Dtest=WindowedStoresTest}; the seed is in the test's name. */
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2, 3})
     void windowsAndSessionsEqualTheModel(long seed) {
         Random random = new Random(seed);
         WindowWalk windows = new WindowWalk(random, WINDOWS);
@@ -95,6 +96,13 @@ class WindowedStoresTest {
         duplicates.compare(d);
         sessions.compare(s);
         stores.close();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {4, 5, 6, 7, 8})
+    @Tag("soak")
+    void windowsAndSessionsEqualTheModelWithFurtherSeeds(long seed) {
+        windowsAndSessionsEqualTheModel(seed);
     }
 
     private static RawWindowStore windows(StateStores stores, String name, long seed) {

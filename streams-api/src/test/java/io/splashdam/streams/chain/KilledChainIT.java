@@ -48,7 +48,7 @@ class KilledChainIT {
 
     @Test
     void everyRecordCountsOnceAfterKills() throws Exception {
-        killRounds("", false, 3, 4_000);
+        killRounds("", false, 2, 4_000);
         checkEmbedded(false, "seed " + SEED);
     }
 

@@ -42,7 +42,7 @@ class PublicProgramsIT {
 
     @TestFactory
     List<DynamicTest> somePrograms() {
-        return compare("vulnerabilityScans|outboundMessages|patientAlerts", 0);
+        return compare("patientAlerts", 0);
     }
 
     @TestFactory

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
+import io.splashdam.broker.process.Soak;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares {@link PlainRecordReader} and {@link PlainRecordWriter} with Jackson's general code, which a given mapper uses. */
+@Tag("scaled")
 class PlainRecordsTest {
     /** Each character is a byte. Most values are tried with and without quotes. */
     private static final String[] VALUES =
@@ -80,7 +83,7 @@ class PlainRecordsTest {
     record Inner(Primitives primitives, String text) {}
 
     private final long seed = Long.getLong("seed", 1);
-    private final int rounds = Integer.getInteger("rounds", 1_500);
+    private final int rounds = Integer.getInteger("rounds", Soak.size(15_000, 400));
     private final Random random = new Random(seed);
     private final RandomValues values = new RandomValues(random);
     private final ObjectMapper mapper = JsonSerde.newMapper();

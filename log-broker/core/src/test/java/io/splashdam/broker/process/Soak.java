@@ -18,4 +18,9 @@ public final class Soak {
     public static int size(int full, int least) {
         return Math.max(least, Math.toIntExact((long) full * PERCENT / 100));
     }
+
+    /** Returns true in the profile {@code soak}, whatever its share is. */
+    public static boolean isOn() {
+        return PERCENT > 0;
+    }
 }

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.internal.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineSummary.Step;
@@ -60,7 +61,7 @@ class RandomTotalsIT {
     private record Chain(KStream<String, Integer> stream, List<Event> events) {}
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2})
+    @ValueSource(longs = {1})
     void theTotalsAreThoseOfAPlainLoop(long seed, @TempDir Path temp) throws Exception {
         Random random = new Random(seed);
         try (Splashdam splashdam = Splashdam.inMemory()) {
@@ -97,6 +98,13 @@ class RandomTotalsIT {
             expected.forEach(
                     (name, totals) -> assertThat(actual.get(name)).as(name).isEqualTo(totals));
         }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {2})
+    @Tag("soak")
+    void theTotalsAreThoseOfAPlainLoopWithAnotherSeed(long seed, @TempDir Path temp) throws Exception {
+        theTotalsAreThoseOfAPlainLoop(seed, temp);
     }
 
     /** How many updates are merged depends on the commits. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.console.StepReport;
@@ -75,7 +76,7 @@ class TimersIT {
 
     /** Each night has more due timers than one step takes, and its newest record is in only one task. */
     @ParameterizedTest
-    @ValueSource(strings = {"local", "packed"})
+    @ValueSource(strings = {"local"})
     void unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculation(String exchange) throws Exception {
         PipelineBuilder definition = unpaid(Duration.ofHours(6)).set("exchange", exchange);
         Random random = new Random(1);
@@ -92,6 +93,13 @@ class TimersIT {
         run(definition, new RunOptions().closeWindows());
 
         assertThat(alerts()).isEqualTo(query(Long.MAX_VALUE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"packed"})
+    @Tag("soak")
+    void unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculationWithAPackedExchange(String exchange) throws Exception {
+        unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculation(exchange);
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Saves, rescales and restores many keys with a small heap, and prints the times beside that of a restore from the changelog. */
-@Tag("scaled")
+@Tag("soak")
 class LargeStateIT {
     private static final Serde<String> TEXT = Serdes.String();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalReader;
@@ -126,12 +127,7 @@ class KafkaClusterIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "EXACTLY_ONCE, LOCAL, lz4",
-        "AT_LEAST_ONCE, LOCAL, none",
-        "EXACTLY_ONCE, TOPIC, none",
-        "AT_LEAST_ONCE, TOPIC, lz4"
-    })
+    @CsvSource({"EXACTLY_ONCE, LOCAL, lz4", "AT_LEAST_ONCE, TOPIC, lz4"})
     void countsGoOnWhereTheyStoodAfterARestart(ProcessingGuarantee guarantee, ExchangeMode exchange, String compression)
             throws Exception {
         write(compression, 100, "a b a");
@@ -154,6 +150,14 @@ class KafkaClusterIT {
             app.start();
             awaitCounts(app, Map.of("a", 200L, "b", 200L, "c", 10L));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AT_LEAST_ONCE, LOCAL, none", "EXACTLY_ONCE, TOPIC, none"})
+    @Tag("soak")
+    void countsGoOnWhereTheyStoodAfterARestartInFurtherCases(ProcessingGuarantee guarantee, ExchangeMode exchange, String compression)
+            throws Exception {
+        countsGoOnWhereTheyStoodAfterARestart(guarantee, exchange, compression);
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogging.class)
 class DiamondsTest {
     private static final int FIRST = Integer.getInteger("diamonds.first", 200);
-    private static final int SEEDS = Integer.getInteger("diamonds.seeds", Soak.size(40, 12));
+    private static final int SEEDS = Integer.getInteger("diamonds.seeds", Soak.size(40, 4));
 
     @Test
     void everyDeploymentOrdersResultsByDepth() {

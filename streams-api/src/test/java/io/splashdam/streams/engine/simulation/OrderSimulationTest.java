@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs random pipelines on real engines with a simulated log, clock and group. See docs/internals/testing.md. */
 @ExtendWith(QuietLogging.class)
 class OrderSimulationTest {
-    private static final int SEEDS = Soak.size(150, 18);
+    private static final int SEEDS = Soak.size(150, 9);
 
     /** The size of a short test whose seeds a soak test repeats and continues. */
     private static final int FEW_SEEDS = 4;

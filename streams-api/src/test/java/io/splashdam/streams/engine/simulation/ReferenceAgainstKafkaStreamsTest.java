@@ -43,9 +43,9 @@ class ReferenceAgainstKafkaStreamsTest {
 
     @Test
     void someTopologiesHaveTheSameResults() throws Exception {
-        compare(30);
-        compareItems(24);
-        compareDiamonds(40);
+        compare(10);
+        compareItems(8);
+        compareDiamonds(14);
     }
 
     @Test

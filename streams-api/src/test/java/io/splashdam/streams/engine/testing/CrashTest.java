@@ -43,7 +43,7 @@ class CrashTest {
     private static final int LINES = 120;
 
     static long[] seeds() {
-        return new Random(7).longs(Soak.size(600, 15)).toArray();
+        return new Random(7).longs(Soak.size(600, 6)).toArray();
     }
 
     private static final class Crash extends RuntimeException {

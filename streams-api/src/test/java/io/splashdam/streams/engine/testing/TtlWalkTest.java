@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
  * other, and what is folded out of the table has what is left.
  */
 class TtlWalkTest {
-    private static final int SEEDS = Soak.size(600, 20);
+    private static final int SEEDS = Soak.size(600, 6);
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 200;
     private static final int TTL_MS = 100;

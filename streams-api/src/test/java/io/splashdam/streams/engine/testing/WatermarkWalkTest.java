@@ -57,7 +57,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WatermarkWalkTest {
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 150;
-    private static final int SEEDS = Soak.size(250, 6);
+    private static final int SEEDS = Soak.size(250, 2);
     private static final int BOUND_MS = 40;
     private static final Duration SIZE = Duration.ofMillis(100);
     private static final Duration IDLE = Duration.ofSeconds(1);

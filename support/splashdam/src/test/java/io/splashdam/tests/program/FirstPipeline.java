@@ -1,7 +1,9 @@
 package io.splashdam.tests.program;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,18 +21,52 @@ import java.util.spi.ToolProvider;
 final class FirstPipeline implements AutoCloseable {
     static final Path PAGE = Path.of("../../docs/start/first-pipeline.md");
 
+    private static final String JAVA = System.getProperty("java.home") + "/bin/java";
+    private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
+
     private final Path directory;
     private final String classPath;
+    private final List<String> javaOptions;
     private final List<Process> processes = new ArrayList<>();
 
     record Run(int exitCode, String out, String err) {}
 
-    FirstPipeline(Path directory) throws IOException {
+    FirstPipeline(Path directory, String... javaOptions) throws IOException {
         this.directory = directory;
-        this.classPath = directory + File.pathSeparator + System.getProperty("java.class.path");
+        this.javaOptions = List.of(javaOptions);
+        // An archive of classes requires that the class path begins with its jars.
+        Stream<String> others = Stream.concat(Stream.of(directory.toString()), classPath().filter(entry -> !isJar(entry)));
+        this.classPath = Stream.concat(classPath().filter(FirstPipeline::isJar), others).collect(joining(File.pathSeparator));
         Files.writeString(directory.resolve("shops.csv"), blocks(PAGE, "csv").get(0));
         Files.writeString(directory.resolve("orders.csv"), blocks(PAGE, "csv").get(1));
         compile(source -> source);
+    }
+
+    private static Stream<String> classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator));
+    }
+
+    private static boolean isJar(String entry) {
+        return entry.endsWith(".jar");
+    }
+
+    /** Archives the classes that a run loads, which saves each later run a third of its time. Returns the option that uses them. */
+    static String archiveClasses(Path directory) throws IOException, InterruptedException {
+        Path loaded = directory.resolve("classes.txt");
+        try (var training = new FirstPipeline(directory, "-XX:DumpLoadedClassList=" + loaded)) {
+            Run run = training.run();
+            assertThat(run.exitCode()).as(run.err()).isZero();
+        }
+        String option = "-XX:SharedArchiveFile=" + directory.resolve("classes.jsa");
+        String jars = classPath().filter(FirstPipeline::isJar).collect(joining(File.pathSeparator));
+        Path log = directory.resolve("archive.log");
+        Process dump = new ProcessBuilder(
+                        JAVA, "-cp", jars, NATIVE_ACCESS, "-Xshare:dump", "-XX:SharedClassListFile=" + loaded, option)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        assertThat(dump.waitFor()).as(Files.readString(log)).isZero();
+        return option;
     }
 
     static List<String> blocks(Path page, String language) throws IOException {
@@ -64,16 +100,17 @@ final class FirstPipeline implements AutoCloseable {
     }
 
     Process start(String... args) throws IOException {
-        List<String> command =
-                new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-cp", classPath));
-        command.addAll(List.of(
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", "Revenue"));
+        List<String> command = new ArrayList<>(List.of(JAVA, "-cp", classPath));
+        command.addAll(javaOptions);
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", NATIVE_ACCESS, "Revenue"));
         command.addAll(List.of(args));
-        Process process = new ProcessBuilder(command)
+        var builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectOutput(directory.resolve("out").toFile())
-                .redirectError(directory.resolve("err").toFile())
-                .start();
+                .redirectError(directory.resolve("err").toFile());
+        // Tests run at the same time, and a program does not start while it has a data directory elsewhere.
+        builder.environment().put("XDG_STATE_HOME", directory.resolve("user-state").toString());
+        Process process = builder.start();
         processes.add(process);
         return process;
     }

@@ -3,6 +3,9 @@ package io.splashdam.tests.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.BeforeAll;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.tests.program.FirstPipeline.Run;
 import java.io.IOException;
@@ -25,17 +28,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the documented first pipeline through its {@code main}, with the class path of the one dependency. */
 @Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
 class FirstPipelineIT {
     private static final Path README = Path.of("../../README.md");
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final List<String> ROWS =
             List.of("2026-03-02|Bergen|500", "2026-03-02|Oslo|2000", "2026-03-03|Oslo|300");
 
+    private static String archiveOption;
+
     private FirstPipeline program;
+
+    @BeforeAll
+    static void archiveClasses(@TempDir Path directory) throws Exception {
+        archiveOption = FirstPipeline.archiveClasses(directory);
+    }
 
     @BeforeEach
     void copy(@TempDir Path directory) throws IOException {
-        program = new FirstPipeline(directory);
+        program = new FirstPipeline(directory, archiveOption);
     }
 
     @AfterEach

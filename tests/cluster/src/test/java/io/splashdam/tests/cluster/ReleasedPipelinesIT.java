@@ -2,6 +2,7 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.Splashdam;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,11 @@ class ReleasedPipelinesIT {
 
     static List<Path> stores() throws IOException {
         return ReleasedArchives.named("store.zip");
+    }
+
+    /** The oldest savepoint needs the most migration. */
+    static List<Path> storesWithSavepoints() throws IOException {
+        return Soak.isOn() ? stores() : List.of(ReleasedArchives.RELEASES.resolve("2a6d90b67/store.zip"));
     }
 
     static List<Path> alerts() throws IOException {
@@ -106,7 +112,8 @@ class ReleasedPipelinesIT {
     }
 
     @ParameterizedTest
-    @MethodSource("stores")
+    @MethodSource("storesWithSavepoints")
+    @Tag("scaled")
     void pipelineRollsBackToItsSavepoint(Path archive) throws Exception {
         var program = ReleasedProgram.unpack(archive, directory, "Store");
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Compares our share partition with Kafka's in random sequences of steps. */
 class SharePartitionAgainstKafkaTest {
     private static final long FIRST_SEED = Long.getLong("seed", 1);
-    private static final int SEEDS = Integer.getInteger("seeds", Soak.size(100_000, 1_000));
+    private static final int SEEDS = Integer.getInteger("seeds", Soak.size(100_000, 300));
     private static final int STEPS = 100;
 
     @Test

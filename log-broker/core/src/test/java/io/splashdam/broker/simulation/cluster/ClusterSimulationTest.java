@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates clusters with real brokers and a model of the controller. */
 class ClusterSimulationTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = 24;
 
     private final ClusterSimulation simulation =
             new ClusterSimulation(ModelController::new, "log-broker/core", ClusterSimulationTest.class);

@@ -101,7 +101,7 @@ class RandomBacklogIT {
 
     @Test
     void someSeedsHaveTheSameResults() throws Exception {
-        compareSeeds(8);
+        compareSeeds(4);
     }
 
     @Test

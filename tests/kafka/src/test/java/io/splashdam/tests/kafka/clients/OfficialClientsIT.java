@@ -2,6 +2,7 @@ package io.splashdam.tests.kafka.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -16,13 +17,20 @@ class OfficialClientsIT {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"kafka-clients-3", "kafka-clients-2"})
+    @ValueSource(strings = {"kafka-clients-2"})
     void olderClientsWork(String jar) throws Exception {
         try (Splashdam splashdam = Splashdam.open(directory);
                 ClientLoader loader = ClientLoader.of(Path.of("target", "clients", jar + ".jar"))) {
             String version = run(loader, splashdam.listen(0));
             assertThat(version).startsWith(jar.substring(jar.lastIndexOf('-') + 1) + ".");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka-clients-3"})
+    @Tag("soak")
+    void olderClientsWorkInVersion3(String jar) throws Exception {
+        olderClientsWork(jar);
     }
 
     @Test

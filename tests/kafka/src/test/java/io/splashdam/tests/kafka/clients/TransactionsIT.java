@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +68,7 @@ class TransactionsIT {
     // ---- Clients of all versions
 
     @ParameterizedTest
-    @ValueSource(strings = {"kafka-clients-3", "kafka-clients-2"})
+    @ValueSource(strings = {"kafka-clients-2"})
     void olderClientsCommitAbortCopyAndFence(String jar) throws Exception {
         try (ClientLoader loader = ClientLoader.of(Path.of("target", "clients", jar + ".jar"))) {
             Thread thread = Thread.currentThread();
@@ -83,6 +84,13 @@ class TransactionsIT {
                 thread.setContextClassLoader(before);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka-clients-3"})
+    @Tag("soak")
+    void olderClientsCommitAbortCopyAndFenceInVersion3(String jar) throws Exception {
+        olderClientsCommitAbortCopyAndFence(jar);
     }
 
     @Test
