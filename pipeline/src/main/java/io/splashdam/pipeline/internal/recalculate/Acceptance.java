@@ -24,7 +24,7 @@ final class Acceptance {
     private Acceptance() {}
 
     /** Returns the differences that have been accepted. */
-    static List<Difference> execute(Review review, PipelineInstance instance) {
+    static List<Difference> execute(Review review, StoredPipeline pipeline, PipelineInstance instance) {
         if (review.isRecalculating()) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,
@@ -33,27 +33,27 @@ final class Acceptance {
         List<Part> feeds = review.editedFeeds();
         if (!feeds.isEmpty()) {
             // The start has asked only about these. The next run still follows its mirrors and its code.
-            acceptInputs(review, feeds, instance);
+            acceptInputs(review, pipeline, feeds, instance);
             return review.differences((part, cause) -> feeds.contains(part));
         }
-        List<Part> sources = review.graph.parts().stream()
+        List<Part> sources = review.graph().parts().stream()
                 .filter(part -> part.source() != null
                         && review.has(
                                 part,
                                 cause -> cause == Cause.CONFLICT || cause == Cause.NEWER_ROWS || cause == Cause.KEPT))
                 .toList();
-        acceptInputs(review, sources, instance);
-        review.graph.parts().stream()
+        acceptInputs(review, pipeline, sources, instance);
+        review.graph().parts().stream()
                 .filter(review::isTargetRemoved)
                 .forEach(sink -> acceptRemovedTarget(review, sink));
-        List<String> keys = review.graph.parts().stream().map(Part::key).toList();
-        List<String> edited = review.graph.parts().stream()
+        List<String> keys = review.graph().parts().stream().map(Part::key).toList();
+        List<String> edited = review.graph().parts().stream()
                 .filter(part -> part.isApplication()
                         ? review.entry(part).has(Cause.CHANGED)
                         : sources.contains(part) && review.isMirror(part))
                 .map(Part::key)
                 .toList();
-        review.changedEntries()
+        review.addChangedEntries(pipeline.records().read())
                 .update(Provenance.TYPE, keys, (key, entry) -> {
                     Provenance accepted = entry.without(reason -> reason.cause() != Cause.ACCEPTED);
                     return edited.contains(key) ? accepted.with(ACCEPTED) : accepted;
@@ -62,27 +62,27 @@ final class Acceptance {
         return review.differences(any -> true);
     }
 
-    private static void acceptInputs(Review review, List<Part> sources, PipelineInstance instance) {
-        try (Stopped stopped = new Stopped(review.request, sources)) {
+    private static void acceptInputs(Review review, StoredPipeline pipeline, List<Part> sources, PipelineInstance instance) {
+        try (Stopped stopped = new Stopped(pipeline.request(), sources)) {
             stopped.await();
             stopped.fence();
-            sources.forEach(source -> acceptInput(review, source, instance));
+            sources.forEach(source -> acceptInput(review, pipeline, source, instance));
         }
     }
 
     private static void acceptRemovedTarget(Review review, Part part) {
         try {
             if (part.sink() instanceof ReplacingSinkConnector sink) {
-                sink.acceptRemovedTarget(part.group(review.request.pipelineId()));
+                sink.acceptRemovedTarget(part.group(review.graph().id()));
             }
         } catch (IOException e) {
             throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);
         }
     }
 
-    private static void acceptInput(Review review, Part part, PipelineInstance instance) {
+    private static void acceptInput(Review review, StoredPipeline pipeline, Part part, PipelineInstance instance) {
         if (review.wouldRepeatItself(part)) {
-            DeletedInput.accept(review, part, instance);
+            DeletedInput.accept(pipeline, part, instance);
             return;
         }
         try {
@@ -91,9 +91,9 @@ final class Acceptance {
                 offsets = repeating.acceptRepeats(offsets);
             }
             if (part.source() instanceof RereadableSourceConnector rereadable) {
-                offsets = rereadable.accept(review.originOf(part).context(offsets));
+                offsets = rereadable.accept(pipeline.originOf(part).context(offsets));
             }
-            SourceOffsets.accept(review.records, part.id(), offsets);
+            SourceOffsets.accept(pipeline.records(), part.id(), offsets);
         } catch (IOException e) {
             throw new PipelineException(PipelineException.Reason.FAILED, part + ": " + e.getMessage(), e);
         }

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
@@ -23,22 +24,24 @@ final class Chain {
     /** In the order of the pipeline. */
     final List<PipelineApplication> applications;
 
-    private final Review review;
+    private final PartGraph graph;
+    private final List<RemovedPart> formerApplications;
     private final List<Recipient> recipients;
     private final LogClient log;
 
-    Chain(Review review, List<Recipient> recipients) {
-        this.review = review;
+    Chain(Review review, List<Recipient> recipients, LogClient log) {
+        this.graph = review.graph();
+        this.formerApplications = review.removed(Part.Kind.APPLICATION);
         this.recipients = recipients;
-        this.log = review.request.cluster().logClient();
+        this.log = log;
         Set<Part> all = recipients.stream()
                 .flatMap(recipient -> recipient.topics().stream())
-                .flatMap(topic -> review.graph.allWritersOf(topic).stream())
+                .flatMap(topic -> graph.allWritersOf(topic).stream())
                 .filter(Part::isApplication)
-                .flatMap(last -> review.graph.upstream(last).stream())
+                .flatMap(last -> graph.upstream(last).stream())
                 .collect(Collectors.toSet());
         this.applications =
-                review.graph.applications().stream().filter(all::contains).toList();
+                graph.applications().stream().filter(all::contains).toList();
     }
 
     static Set<String> ids(Collection<PipelineApplication> applications) {
@@ -50,7 +53,7 @@ final class Chain {
         Set<String> inputs = new TreeSet<>();
         recipients.forEach(recipient -> inputs.addAll(recipient.topics()));
         applications.forEach(part -> inputs.addAll(part.inputsWithOffsets()));
-        inputs.removeIf(topic -> review.graph.allWritersOf(topic).stream()
+        inputs.removeIf(topic -> graph.allWritersOf(topic).stream()
                 .anyMatch(part -> part.isApplication() || topic.equals(part.deadLetterTopic())));
         return inputs;
     }
@@ -62,7 +65,7 @@ final class Chain {
         recipients.forEach(recipient -> addGreatest(recipient.offsets(log), present));
         // A renamed application has no offsets of its own.
         Map<TopicPartition, Long> former = new HashMap<>();
-        review.removed(Part.Kind.APPLICATION)
+        formerApplications
                 .forEach(part -> addGreatest(log.latestCommittedOffsets(part.id()), former));
 
         Map<String, List<Long>> processed = new TreeMap<>();

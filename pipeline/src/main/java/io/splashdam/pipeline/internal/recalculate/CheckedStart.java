@@ -59,13 +59,13 @@ public final class CheckedStart {
         this.instance = instance;
         this.records = instance.records();
         this.changes = review.addChangedEntries(records.read());
-        this.parts = review.graph.parts();
+        this.parts = review.graph().parts();
         this.warnings = warnings;
         this.mirroredTables = review.mirroredTables();
         this.forgetsServiceOptions = forgetsServiceOptions;
         this.replay = Replay.prepare(instance, review);
         this.losses = new LossRecorder(review, instance, isFreshRun.test(replay));
-        review.graph.parts().stream().filter(review::isReplacing).forEach(sink -> replaceTarget(sink, review));
+        review.graph().parts().stream().filter(review::isReplacing).forEach(sink -> replaceTarget(sink, review));
         showDifferences(review);
     }
 

@@ -31,17 +31,17 @@ record DeletedInput(String since) {
     }
 
     /** Lets a stopped source and its applications continue with a new topic. It can be repeated. */
-    static void accept(Review review, Part source, PipelineInstance instance) {
-        String topic = review.topicOf(source).name();
-        review.records.put(
+    static void accept(StoredPipeline pipeline, Part source, PipelineInstance instance) {
+        String topic = pipeline.topicOf(source).name();
+        pipeline.records().put(
                 TYPE,
                 topic,
                 new DeletedInput(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString()));
         new StartChecks(instance).createMissingTopics();
-        review.graph.readersOf(topic).stream()
+        pipeline.request().graph().readersOf(topic).stream()
                 .filter(Part::isApplication)
-                .forEach(application -> beginAtNewTopic(review.records.logClient(), application.id(), topic));
-        SourceOffsets.continueInNewTopic(review.records, source.id());
+                .forEach(application -> beginAtNewTopic(pipeline.logClient(), application.id(), topic));
+        SourceOffsets.continueInNewTopic(pipeline.records(), source.id());
     }
 
     /** An application with state does not start without offsets. */

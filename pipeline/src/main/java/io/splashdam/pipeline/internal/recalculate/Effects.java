@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  */
 final class Effects {
     private final Review review;
+    private final StoredPipeline pipeline;
     private final LogClient log;
     private final Set<String> replaced;
     private final Optional<Boundary> pending;
@@ -48,21 +49,22 @@ final class Effects {
     private Map<String, Long> heldMs = Map.of();
 
     /** @param replaced the topics that the recalculation writes again */
-    Effects(Review review, Set<String> replaced) {
+    Effects(Review review, StoredPipeline pipeline, Set<String> replaced) {
         this.review = review;
-        this.log = review.request.cluster().logClient();
+        this.pipeline = pipeline;
+        this.log = pipeline.logClient();
         this.replaced = replaced;
-        this.pending = replaced.isEmpty() ? Optional.empty() : Boundary.read(review.records);
-        this.recipients = recipients(review, replaced, review.request.cluster().shareGroupsReading(replaced));
-        this.chain = new Chain(review, recipients);
+        this.pending = replaced.isEmpty() ? Optional.empty() : Boundary.read(pipeline.records());
+        this.recipients = recipients(review, replaced, pipeline.cluster().shareGroupsReading(replaced));
+        this.chain = new Chain(review, recipients, log);
     }
 
     /** Returns the recipients of some topics, with only these topics. */
     static List<Recipient> recipients(Review review, Set<String> topics, Map<String, Set<String>> shareGroups) {
-        Stream<Recipient> sinks = review.graph.parts().stream()
+        Stream<Recipient> sinks = review.graph().parts().stream()
                 .filter(part -> !Collections.disjoint(part.inputs(), topics))
                 .filter(part -> Recipient.isRecipient(part, review))
-                .map(sink -> Recipient.of(sink, review).reading(topics::contains));
+                .map(sink -> Recipient.of(sink, review.graph().id()).reading(topics::contains));
         Stream<Recipient> groups =
                 shareGroups.entrySet().stream().map(each -> Recipient.ofShareGroup(each.getKey(), each.getValue()));
         return Stream.concat(sinks, groups).toList();
@@ -83,7 +85,7 @@ final class Effects {
 
     /** Kafka Connect starts after the replay, so all records that a plugin reads again are new input. */
     private boolean hasPluginSource(String topic) {
-        return review.graph.writersOf(topic).stream().anyMatch(PluginDefinition.class::isInstance);
+        return review.graph().writersOf(topic).stream().anyMatch(PluginDefinition.class::isInstance);
     }
 
     /** Returns true if a sink gets no results of the input that had been processed. */
@@ -147,7 +149,7 @@ final class Effects {
         for (Recipient recipient : recipients) {
             if (isRecipient.test(recipient)) {
                 Stream<String> topics = recipient.topics().stream()
-                        .filter(topic -> !isReplaying(topic) && !NewSinks.isNew(recipient, topic, review));
+                        .filter(topic -> !isReplaying(topic) && !NewSinks.isNew(recipient, topic, review, log));
                 addUnread(recipient.name(), topics, recipient.offsets(log), processed, cause, found);
             }
         }
@@ -190,7 +192,7 @@ final class Effects {
         if (pending.isPresent() || review.has(cause -> cause == Cause.UNFINISHED)) {
             return List.of();
         }
-        return review.graph.parts().stream()
+        return review.graph().parts().stream()
                 .filter(part -> part.isApplication()
                         && review.hasProgress(part)
                         && !review.has(part, cause -> cause == Cause.CONFLICT)
@@ -220,13 +222,13 @@ final class Effects {
                 .filter(sink -> sink.inputs().stream().allMatch(topic -> log.partitionCount(topic) > 0))
                 .toList();
         try (Stopped stopped = new Stopped(
-                review.request,
+                pipeline.request(),
                 Stream.concat(chain.applications.stream(), sinks.stream()).toList())) {
             // The open transactions of a killed run would hide records.
             stopped.fence();
         }
         // The new code may process records, even if the recalculation is then refused.
-        review.changedEntries().write();
+        review.addChangedEntries(pipeline.records().read()).write();
         List<Part> runnable = runnable();
         // The results that wait for late records can be released only if all applications take part.
         boolean runsAll = runnable.containsAll(chain.applications);
@@ -252,7 +254,7 @@ final class Effects {
         Set<String> keys = Stream.concat(applications.stream(), sinks.stream())
                 .map(Part::key)
                 .collect(Collectors.toSet());
-        PartGraph started = review.definition().graph().only(part -> keys.contains(part.key()));
+        PartGraph started = pipeline.definition().graph().only(part -> keys.contains(part.key()));
         Map<String, List<Long>> ends = new TreeMap<>(chain.processed());
         chain.inputs().forEach(topic -> ends.putIfAbsent(topic, List.of()));
         try {
@@ -286,10 +288,10 @@ final class Effects {
                 replaced,
                 shareGroups,
                 Set.of(),
-                ClosedWindows.areClosedAt(processed, review));
+                ClosedWindows.areClosedAt(processed, pipeline.records()));
         pending.map(first -> first.followedBy(boundary))
                 .orElse(boundary)
                 .withEmptied(emptied)
-                .write(review.records);
+                .write(pipeline.records());
     }
 }

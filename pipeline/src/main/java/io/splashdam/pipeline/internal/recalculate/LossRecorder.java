@@ -44,11 +44,11 @@ final class LossRecorder {
     LossRecorder(Review review, PipelineInstance instance, boolean hasAllInput) {
         this.records = instance.records();
         this.instance = instance;
-        this.connectors = review.graph.connectors();
-        this.fresh = review.graph.parts().stream()
+        this.connectors = review.graph().connectors();
+        this.fresh = review.graph().parts().stream()
                 .filter(part -> hasAllInput && part.isApplication() && !review.hasProgress(part))
                 .collect(Collectors.toSet());
-        for (Part part : review.graph.parts()) {
+        for (Part part : review.graph().parts()) {
             if (part.isApplication()) {
                 ManagedApplication app = instance.app(part.id());
                 applications.put(part, app);

@@ -1,5 +1,8 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.pipeline.internal.reread.Origin;
+import io.splashdam.pipeline.internal.graph.PartGraph;
+import io.splashdam.pipeline.internal.runtime.InputKinds;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.reread.InputTopic;
@@ -13,34 +16,21 @@ import java.util.List;
  * Decides whether the results would differ if the present rows of a mirror applied to all events. A changed row matters only if an
  * application reads a changed field, and a new row only if an event has lacked a row. Used by one thread.
  */
-final class MirroredRows {
-
-    private final Review review;
-    private final Part source;
-    private final InputReview input;
-    private final InputTopic topic;
-
-    MirroredRows(Review review, Part source, InputReview input) {
-        this.review = review;
-        this.source = source;
-        this.input = input;
-        this.topic = review.topicOf(source);
-    }
-
+record MirroredRows(PartGraph graph, InputKinds inputKinds, Origin origin, InputReview input, InputTopic topic) {
     /** Describes the changes since the first reading that matter, each without a final period. */
-    List<String> changes() throws IOException {
-        if (review.definition().graph().isOnlyTable(topic.name())) {
+    List<String> changes(SourceOffsets.Committed committed) throws IOException {
+        if (graph.isOnlyTable(topic.name())) {
             return input.revisions().isEmpty() || !changesResults() ? List.of() : input.revisions();
         }
-        return hasFurtherRows() ? List.of("it has further rows, and events have been joined without them") : List.of();
+        return hasFurtherRows(committed) ? List.of("it has further rows, and events have been joined without them") : List.of();
     }
 
     private boolean changesResults() throws IOException {
-        List<SerdeFormat> readers = review.definition().graph().applications().stream()
+        List<SerdeFormat> readers = graph.applications().stream()
                 .flatMap(application -> application.outline().valueReadersOf(topic.name()).stream())
                 .toList();
-        RowChanges changes = RowChanges.of(review.originOf(source), input, topic, readers);
-        if (changes.hasOtherRows() || !review.inputKinds.isOnlyLookedUpByKey(topic.name())) {
+        RowChanges changes = RowChanges.of(origin, input, topic, readers);
+        if (changes.hasOtherRows() || !inputKinds.isOnlyLookedUpByKey(topic.name())) {
             return true;
         }
         return UnmatchedEvents.endsAtFirst(topic)
@@ -50,11 +40,10 @@ final class MirroredRows {
     }
 
     /** An application can build a table from a stream of rows. */
-    private boolean hasFurtherRows() throws IOException {
-        SourceOffsets.Committed committed = review.committed(source);
-        return review.inputKinds.rows().contains(topic.name())
+    private boolean hasFurtherRows(SourceOffsets.Committed committed) throws IOException {
+        return inputKinds.rows().contains(topic.name())
                 && input.edits().isEmpty()
                 && !committed.offsets().isEmpty()
-                && (committed.hasLaterRows() || review.originOf(source).hasRecords(committed.offsets()));
+                && (committed.hasLaterRows() || origin.hasRecords(committed.offsets()));
     }
 }

@@ -21,14 +21,14 @@ final class NewSinks {
     private NewSinks() {}
 
     /** Sets the offsets, and returns what is not sent. Must be called before the entries of the review are stored. */
-    static List<Unsent> position(Review review) {
+    static List<Unsent> position(Review review, LogClient log) {
         List<Unsent> unsent = new ArrayList<>();
-        for (Part part : review.graph.parts()) {
+        for (Part part : review.graph().parts()) {
             if (part.isSink()) {
-                Recipient added = Recipient.of(part, review);
-                Recipient onNewTopics = added.reading(topic -> isNew(added, topic, review));
+                Recipient added = Recipient.of(part, review.graph().id());
+                Recipient onNewTopics = added.reading(topic -> isNew(added, topic, review, log));
                 if (!onNewTopics.topics().isEmpty() && Recipient.isRecipient(part, review)) {
-                    unsent.add(new Unsent(part.toString(), position(part, onNewTopics, review)));
+                    unsent.add(new Unsent(part.toString(), position(part, onNewTopics, review, log)));
                 }
             }
         }
@@ -36,7 +36,7 @@ final class NewSinks {
     }
 
     /** Returns true if a topic has records of an earlier run, and the sink was added to it since then. */
-    static boolean isNew(Recipient recipient, String topic, Review review) {
+    static boolean isNew(Recipient recipient, String topic, Review review, LogClient log) {
         Part sink = recipient.sink();
         if (sink == null) {
             return false;
@@ -48,19 +48,17 @@ final class NewSinks {
                 || (!isUnknown && before.get().fingerprint().equals(review.fingerprint(sink)))) {
             return false;
         }
-        LogClient log = review.request.cluster().logClient();
         Map<TopicPartition, Long> offsets = recipient.offsets(log);
         // A known sink without any offset has never been opened, so all its records are still due.
         if (Chain.has(offsets, topic) || !log.hasRecords(topic) || (!isUnknown && offsets.isEmpty())) {
             return false;
         }
-        return review.graph.parts().stream().anyMatch(review::hasProgress)
-                || !ofPredecessors(sink, review).isEmpty();
+        return review.graph().parts().stream().anyMatch(review::hasProgress)
+                || !ofPredecessors(sink, review, log).isEmpty();
     }
 
-    private static long position(Part sink, Recipient recipient, Review review) {
-        LogClient log = review.request.cluster().logClient();
-        Map<TopicPartition, Commit> inherited = ofPredecessors(sink, review);
+    private static long position(Part sink, Recipient recipient, Review review, LogClient log) {
+        Map<TopicPartition, Commit> inherited = ofPredecessors(sink, review, log);
         inherited.keySet().removeIf(partition -> !recipient.topics().contains(partition.topic()));
         if (!inherited.isEmpty()) {
             log.admin().setOffsets(recipient.group(), inherited);
@@ -75,14 +73,13 @@ final class NewSinks {
         return count;
     }
 
-    private static Map<TopicPartition, Commit> ofPredecessors(Part sink, Review review) {
-        LogClient log = review.request.cluster().logClient();
+    private static Map<TopicPartition, Commit> ofPredecessors(Part sink, Review review, LogClient log) {
         Map<TopicPartition, Commit> latest = new HashMap<>();
         review.removed(Part.Kind.SINK).stream()
                 .filter(part -> review.stored(part.key())
                         .filter(entry -> entry.writes().equals(Versions.results(sink)))
                         .isPresent())
-                .map(part -> log.latestCommits(part.group(review.request.pipelineId())))
+                .map(part -> log.latestCommits(part.group(review.graph().id())))
                 .forEach(commits -> commits.forEach((partition, commit) ->
                         latest.merge(partition, commit, (one, other) -> one.offset() >= other.offset() ? one : other)));
         return latest;

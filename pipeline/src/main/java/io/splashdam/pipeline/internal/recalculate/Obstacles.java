@@ -16,6 +16,7 @@ import java.util.Set;
 final class Obstacles {
     private final RecalculationPlan plan;
     private final Review review;
+    private final StoredPipeline pipeline;
     private final Restarts restarts;
     private final Cluster cluster;
     private final Set<String> renewed;
@@ -24,8 +25,9 @@ final class Obstacles {
     private Obstacles(RecalculationPlan plan) {
         this.plan = plan;
         this.review = plan.review;
+        this.pipeline = plan.pipeline;
         this.restarts = plan.restarts();
-        this.cluster = review.request.cluster();
+        this.cluster = pipeline.cluster();
         this.renewed = restarts.renewedTopics();
     }
 
@@ -37,7 +39,7 @@ final class Obstacles {
         found.addAll(plan.rereads().obstacles());
         found.addAll(plan.effects().obstacles());
         renewed.forEach(this::checkRenewedTopic);
-        review.graph.parts(Part::isSource).forEach(this::checkSource);
+        review.graph().parts(Part::isSource).forEach(this::checkSource);
         plan.parts().forEach(this::checkRestartedPart);
         plan.parts().stream().filter(Part::isApplication).forEach(this::checkFormerInputs);
         checkOtherPrograms();
@@ -45,7 +47,7 @@ final class Obstacles {
     }
 
     private void checkRenewedTopic(String topic) {
-        History history = new History(review.topic(topic));
+        History history = new History(pipeline.topic(topic));
         boolean isOfMirrors = review.canBeWrittenAgain(topic);
         if (plan.isInput(topic) && !isOfMirrors) {
             // The origin of a feed may have forgotten the expired records too.
@@ -74,7 +76,7 @@ final class Obstacles {
                         "all records of topic " + topic
                                 + " would be deleted, and it reads only what its origin still has" + repeated);
             }
-            review.wrongPartitions(topic)
+            pipeline.wrongPartitions(topic)
                     .filter(text -> !renewed.contains(topic) || plan.rewritten().contains(topic))
                     .ifPresent(text -> found.add(new Obstacle(
                             source.toString(),
@@ -119,7 +121,7 @@ final class Obstacles {
         }
         part.outline().globalInputs().forEach(this::checkGlobalTable);
         part.outputs().stream()
-                .filter(review.graph::isInLoop)
+                .filter(review.graph()::isInLoop)
                 .forEach(topic -> addTopic(topic, "it is part of a loop, whose first records would be lost"));
     }
 
@@ -128,7 +130,7 @@ final class Obstacles {
         if (renewed.contains(topic) || review.canBeWrittenAgain(topic)) {
             return;
         }
-        int changed = review.topic(topic).changedRows();
+        int changed = pipeline.topic(topic).changedRows();
         if (changed > 0) {
             addTopic(
                     topic,
@@ -158,8 +160,8 @@ final class Obstacles {
         if (renewed.isEmpty()) {
             return;
         }
-        Set<String> others = review.request.groupsBesides(review.graph.parts());
-        review.removed().forEach(part -> others.remove(part.group(review.request.pipelineId())));
+        Set<String> others = pipeline.request().groupsBesides(review.graph().parts());
+        review.removed().forEach(part -> others.remove(part.group(review.graph().id())));
         Map<String, Set<String>> announced =
                 TopologyOutline.announcedOutputs(cluster.logClient(), (writer, topic) -> renewed.contains(topic));
         for (String group : others) {

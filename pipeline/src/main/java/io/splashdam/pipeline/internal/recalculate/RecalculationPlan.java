@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class RecalculationPlan {
 
     final Review review;
+    final StoredPipeline pipeline;
 
     private final BiPredicate<Part, Cause> isCause;
     private final Restarts restarts;
@@ -39,13 +40,13 @@ final class RecalculationPlan {
      * @param isCause selects the reasons for which parts start again
      * @param isChosen selects further parts
      */
-    private RecalculationPlan(Review review, BiPredicate<Part, Cause> isCause, Predicate<Part> isChosen) {
+    private RecalculationPlan(Review review, StoredPipeline pipeline, BiPredicate<Part, Cause> isCause, Predicate<Part> isChosen) {
         this.review = review;
+        this.pipeline = pipeline;
 
         this.isCause = isCause;
-        this.restarts = new Restarts(
-                review,
-                review.graph.parts(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part))));
+        this.restarts = new Restarts(review, pipeline,
+                review.graph().parts(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part))));
     }
 
     /**
@@ -54,33 +55,31 @@ final class RecalculationPlan {
      *
      * @param isCause selects further causes
      */
-    static RecalculationPlan ofRun(Review review, Predicate<Cause> isCause) {
-        return new RecalculationPlan(
-                review,
+    static RecalculationPlan ofRun(Review review, StoredPipeline pipeline, Predicate<Cause> isCause) {
+        return new RecalculationPlan(review, pipeline,
                 (part, cause) ->
                         isCause.test(cause) || cause == Cause.UNFINISHED || (review.isMirror(part) && cause.isEdit()),
                 part -> false);
     }
 
     /** Returns the plan of the command {@code recalculate}, or throws a {@link PipelineException} if it names an unfit source. */
-    static RecalculationPlan ofCommand(Review review, Choices choices) {
+    static RecalculationPlan ofCommand(Review review, StoredPipeline pipeline, Choices choices) {
         Set<Part> named =
                 choices.reread().stream().map(name -> sourceNamed(name, review)).collect(Collectors.toSet());
-        return new RecalculationPlan(
-                review,
+        return new RecalculationPlan(review, pipeline,
                 (part, cause) -> cause != Cause.KEPT,
                 part -> named.contains(part) || (choices.includesAll() && isFirstOfAll(part, review)));
     }
 
     /** The parts behind an application start again with it. Without applications, the results are only in the targets. */
     private static boolean isFirstOfAll(Part part, Review review) {
-        return review.graph.applications().isEmpty()
+        return review.graph().applications().isEmpty()
                 ? part.sink() instanceof ReplacingSinkConnector
                 : part.isApplication();
     }
 
     private static Part sourceNamed(String name, Review review) {
-        List<Part> sources = review.graph.parts(Part::isSource);
+        List<Part> sources = review.graph().parts(Part::isSource);
         return sources.stream()
                 .filter(part -> part.toString().equals(name) || part.id().equals(name))
                 .findAny()
@@ -102,7 +101,7 @@ final class RecalculationPlan {
 
     /** Returns the parts that start again, in the order of the pipeline. */
     List<Part> parts() {
-        return review.graph.parts(restarts::contains);
+        return review.graph().parts(restarts::contains);
     }
 
     Restarts restarts() {
@@ -111,8 +110,7 @@ final class RecalculationPlan {
 
     Rereads rereads() {
         if (rereads == null) {
-            rereads = new Rereads(
-                    review,
+            rereads = new Rereads(review, pipeline,
                     parts().stream()
                             .filter(part -> review.input(part).isPresent())
                             .toList());
@@ -122,7 +120,7 @@ final class RecalculationPlan {
 
     Effects effects() {
         if (effects == null) {
-            effects = new Effects(review, restarts.renewedTopics());
+            effects = new Effects(review, pipeline, restarts.renewedTopics());
         }
         return effects;
     }
@@ -177,7 +175,7 @@ final class RecalculationPlan {
     }
 
     private boolean isRewritten(String topic) {
-        if (!isInput(topic) || review.graph.writersOf(topic).stream().anyMatch(this::emptiesItsTopics)) {
+        if (!isInput(topic) || review.graph().writersOf(topic).stream().anyMatch(this::emptiesItsTopics)) {
             return false;
         }
         return !rereads().replacesAll(topic) || needsItsOrder(topic);
@@ -185,8 +183,8 @@ final class RecalculationPlan {
 
     /** Returns true if a topic exists, and only sources write it. */
     boolean isInput(String topic) {
-        return review.request.cluster().logClient().partitionCount(topic) > 0
-                && review.graph.isWrittenOnlyBy(topic, Part::isSource);
+        return pipeline.logClient().partitionCount(topic) > 0
+                && review.graph().isWrittenOnlyBy(topic, Part::isSource);
     }
 
     /** Returns true for a source that starts again, and whose origin cannot be compared with its topics, such as a plugin. */
@@ -197,7 +195,7 @@ final class RecalculationPlan {
     /** Returns true if it matters when the records of a topic arrived: for the rows that they met, or for the results that were sent. */
     boolean needsItsOrder(String topic) {
         return effects().hasBoundaryIn(topic)
-                || review.inputKinds.lookedUpBy(topic).stream().anyMatch(rows -> !review.canBeWrittenAgain(rows));
+                || review.inputKinds().lookedUpBy(topic).stream().anyMatch(rows -> !review.canBeWrittenAgain(rows));
     }
 
     // ---------------------------------------------------------------- the description

@@ -35,14 +35,15 @@ final class Recalculator {
 
     /** Waits for the sessions of killed instances, and throws a {@link PipelineException} if a part of the plan is running. */
     static void awaitStopped(RecalculationPlan plan) {
-        try (Stopped stopped = new Stopped(plan.review.request, plan.parts())) {
+        try (Stopped stopped = new Stopped(plan.pipeline.request(), plan.parts())) {
             stopped.await();
         }
     }
 
     static void execute(RecalculationPlan plan, PipelineInstance instance) throws InterruptedException {
         Review review = plan.review;
-        Request request = review.request;
+        StoredPipeline pipeline = plan.pipeline;
+        Request request = pipeline.request();
         markAsUnfinished(plan);
         plan.effects().record(plan.emptied());
 
@@ -64,20 +65,20 @@ final class Recalculator {
         for (Part source : plan.parts()) {
             if (source.source() != null && !plan.rewritten().containsAll(source.outputs())) {
                 SourceOffsets.restart(
-                        review.records,
+                        pipeline.records(),
                         source.id(),
                         review.input(source).map(InputReview::offsets).orElse(Map.of()),
                         true);
             }
             if (source.source() != null) {
-                DeletedInput.forget(review.records, review.topicOf(source).name());
+                DeletedInput.forget(pipeline.records(), pipeline.topicOf(source).name());
             }
             if (review.isMirror(source)) {
-                UnmatchedEvents.forget(review.topicOf(source));
+                UnmatchedEvents.forget(pipeline.topicOf(source));
             }
         }
         List<String> keys = plan.parts().stream().map(Part::key).toList();
-        review.records
+        pipeline.records()
                 .read()
                 .update(Provenance.TYPE, keys, (key, entry) -> entry.without(UNFINISHED::equals))
                 .write();
@@ -99,7 +100,7 @@ final class Recalculator {
 
     private static void rewriteInputs(RecalculationPlan plan, PipelineInstance instance) throws InterruptedException {
 
-        try (Stopped stopped = new Stopped(plan.review.request, plan.parts())) {
+        try (Stopped stopped = new Stopped(plan.pipeline.request(), plan.parts())) {
             stopped.fence();
         }
         for (String topic : plan.rewritten()) {
@@ -109,11 +110,11 @@ final class Recalculator {
         plan.parts().stream()
                 .filter(part -> part.isSink() && !plan.restarts().replacesTarget(part))
                 .filter(sink -> !plan.effects().skips(sink))
-                .forEach(sink -> startOver(sink, plan.rewritten(), plan.review.request));
+                .forEach(sink -> startOver(sink, plan.rewritten(), plan.pipeline.request()));
     }
 
     private static void markAsUnfinished(RecalculationPlan plan) {
-        Metadata changes = plan.review.changedEntries();
+        Metadata changes = plan.review.addChangedEntries(plan.pipeline.records().read());
         for (RemovedPart part : plan.review.removed()) {
             Provenance entry = part.entry();
             // Another part may still take the place of this one, and then has to know what it has written.

@@ -30,8 +30,8 @@ record Recipient(
         String group,
         Set<String> topics,
         @Nullable Part sink) {
-    static Recipient of(Part sink, Review review) {
-        return new Recipient(sink.toString(), sink.group(review.request.pipelineId()), sink.inputs(), sink);
+    static Recipient of(Part sink, String pipelineId) {
+        return new Recipient(sink.toString(), sink.group(pipelineId), sink.inputs(), sink);
     }
 
     static Recipient ofShareGroup(String group, Set<String> topics) {

@@ -19,13 +19,13 @@ import org.slf4j.LoggerFactory;
  * Refuses a source that would write its input to a topic a second time, because it has done so under another id of its pipeline.
  * It changes nothing.
  */
-record RenamedPipeline(Review review) {
+record RenamedPipeline(Review review, StoredPipeline pipeline) {
     private static final Logger log = LoggerFactory.getLogger(RenamedPipeline.class);
 
     Optional<PipelineException> refusal() {
-        return review.graph.parts(this::startsInFilledTopic).stream()
-                .flatMap(source -> PipelineRecords.ofAllPipelines(review.records.logClient()).stream()
-                        .filter(other -> !other.pipelineId().equals(review.records.pipelineId()))
+        return review.graph().parts(this::startsInFilledTopic).stream()
+                .flatMap(source -> PipelineRecords.ofAllPipelines(pipeline.logClient()).stream()
+                        .filter(other -> !other.pipelineId().equals(review.graph().id()))
                         .filter(other -> hasRead(other, source))
                         .map(other -> refusal(source, other.pipelineId())))
                 .findFirst();
@@ -47,9 +47,9 @@ record RenamedPipeline(Review review) {
         return part.source() != null
                 && !(part.source() instanceof Receiver.Factory)
                 && !review.hasProgress(part)
-                && !review.definition().graph().isOnlyTable(topicOf(part))
-                && !review.graph.readersOf(topicOf(part)).isEmpty()
-                && review.records.logClient().hasRecords(topicOf(part));
+                && !pipeline.definition().graph().isOnlyTable(topicOf(part))
+                && !review.graph().readersOf(topicOf(part)).isEmpty()
+                && pipeline.logClient().hasRecords(topicOf(part));
     }
 
     private boolean hasRead(PipelineRecords other, Part source) {

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
@@ -11,12 +12,12 @@ final class RenamedSources {
     private RenamedSources() {}
 
     /** Returns true if a new source has taken the place of a removed one. The review is then outdated. */
-    static boolean adopt(Review review) {
-        for (Part source : review.graph.parts()) {
+    static boolean adopt(Review review, PipelineRecords records) {
+        for (Part source : review.graph().parts()) {
             if (source.source() != null && review.isNew(source)) {
                 Optional<RemovedPart> former = predecessor(source, review);
                 if (former.isPresent()) {
-                    adopt(source, former.get(), review);
+                    adopt(source, former.get(), records);
                     return true;
                 }
             }
@@ -33,9 +34,9 @@ final class RenamedSources {
                 .findFirst();
     }
 
-    private static void adopt(Part source, RemovedPart former, Review review) {
-        SourceOffsets.adopt(review.records, source.id(), former.id());
-        review.records
+    private static void adopt(Part source, RemovedPart former, PipelineRecords records) {
+        SourceOffsets.adopt(records, source.id(), former.id());
+        records
                 .read()
                 .put(Provenance.TYPE, source.key(), former.entry())
                 .delete(Provenance.TYPE, former.key())

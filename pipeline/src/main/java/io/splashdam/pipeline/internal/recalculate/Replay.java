@@ -43,7 +43,7 @@ final class Replay {
         this.records = instance.records();
         this.boundary = boundary;
         this.recipients = recipients;
-        var chain = new Chain(review, recipients);
+        var chain = new Chain(review, recipients, logClient);
         Map<String, List<Long>> ends = new TreeMap<>(boundary.inputs());
         ends.keySet().retainAll(chain.inputs());
         this.newInputs = new TreeSet<>(chain.inputs());
@@ -60,7 +60,7 @@ final class Replay {
 
     /** Limits the input of a run if a recalculation has left a boundary. Must be called before the applications start. */
     static Optional<Replay> prepare(PipelineInstance instance, Review review) {
-        return Boundary.read(review.records).map(boundary -> {
+        return Boundary.read(instance.records()).map(boundary -> {
             List<Recipient> skipping = Effects.recipients(review, boundary.replaced(), boundary.shareGroups()).stream()
                     .filter(each -> !boundary.resent().contains(each.name()))
                     .toList();

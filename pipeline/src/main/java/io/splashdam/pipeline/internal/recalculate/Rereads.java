@@ -19,20 +19,22 @@ import java.util.stream.Stream;
 final class Rereads {
 
     private final Review review;
+    private final StoredPipeline pipeline;
     private final Map<Part, OriginComparison> comparisons = new LinkedHashMap<>();
     private final List<Obstacle> obstacles = new ArrayList<>();
 
     /** Compares the origins of some sources with their topics, and changes nothing. */
-    Rereads(Review review, List<Part> sources) {
+    Rereads(Review review, StoredPipeline pipeline, List<Part> sources) {
         this.review = review;
+        this.pipeline = pipeline;
         for (Part source : sources) {
             review.input(source).orElseThrow().obstacles().forEach(text -> addObstacle(source.toString(), text, true));
-            review.topicOf(source)
+            pipeline.topicOf(source)
                     .adopted()
-                    .obstacle(source.id(), review.topicOf(source).name())
+                    .obstacle(source.id(), pipeline.topicOf(source).name())
                     .ifPresent(text -> addObstacle(source.toString(), text, true));
             try {
-                OriginComparison comparison = review.comparison(source);
+                OriginComparison comparison = pipeline.comparison(source, review.input(source).orElseThrow());
                 comparisons.put(source, comparison);
                 comparison.loss().ifPresent(text -> addObstacle(source.toString(), text, true));
             } catch (IOException e) {
@@ -51,15 +53,15 @@ final class Rereads {
 
     /** Returns true if a topic has nothing to keep, so that it can be deleted and created again. */
     boolean replacesAll(String topic) {
-        InputTopic input = review.topic(topic);
-        return review.graph.writersOf(topic).stream().allMatch(comparisons::containsKey)
+        InputTopic input = pipeline.topic(topic);
+        return review.graph().writersOf(topic).stream().allMatch(comparisons::containsKey)
                 && !input.isBeingRewritten()
                 && OriginComparison.replaceAll(comparisonsOf(topic), input);
     }
 
     /** Returns why a topic cannot keep some records and lose others. */
     Optional<Obstacle> obstacleToRewriting(String topic) {
-        Map<String, String> settings = review.request.cluster().logClient().topicSettings(topic);
+        Map<String, String> settings = pipeline.logClient().topicSettings(topic);
         if (settings.getOrDefault("cleanup.policy", "delete").contains("delete")) {
             return Optional.empty();
         }
@@ -71,7 +73,7 @@ final class Rereads {
     List<Obstacle> obstaclesToOrder(String topic) {
         String effect =
                 ", and would count as new: their results are sent again, and they get the present rows of tables";
-        return review.graph.writersOf(topic).stream()
+        return review.graph().writersOf(topic).stream()
                 .flatMap(source -> Stream.ofNullable(comparisons.get(source))
                         .flatMap(comparison -> comparison.manyChanges().stream())
                         .map(text -> new Obstacle(source.toString(), text + effect, true)))
@@ -85,15 +87,15 @@ final class Rereads {
 
     void rewrite(String topic, PipelineInstance instance) throws InterruptedException {
         new TopicRewrite(
-                        review.topic(topic),
+                        pipeline.topic(topic),
                         comparisonsOf(topic),
-                        RowTimes.ofFirstRows(review.inputKinds, topic),
-                        new TopicBookmarks(review, topic))
+                        RowTimes.ofFirstRows(review.inputKinds(), topic),
+                        new TopicBookmarks(pipeline, review.removed(Part.Kind.APPLICATION), topic))
                 .run(instance);
     }
 
     private List<OriginComparison> comparisonsOf(String topic) {
-        return review.graph.writersOf(topic).stream()
+        return review.graph().writersOf(topic).stream()
                 .flatMap(source -> Stream.ofNullable(comparisons.get(source)))
                 .toList();
     }

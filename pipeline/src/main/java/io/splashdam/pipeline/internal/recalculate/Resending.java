@@ -20,18 +20,17 @@ import java.util.stream.Collectors;
 /** Lets recipients get the records that they have skipped, or would skip. It can be repeated. */
 record Resending(List<Recipient> recipients) {
     /** Finds the recipients with these names, which may lack {@code sink.} or {@code group.}, or throws a {@link PipelineException}. */
-    static Resending of(Set<String> names, Supplier<Review> reviews) {
+    static Resending of(Set<String> names, Review review, StoredPipeline pipeline) {
         if (names.isEmpty()) {
             return new Resending(List.of());
         }
-        Review review = reviews.get();
-        Set<String> topics = review.graph.parts().stream()
+        Set<String> topics = review.graph().parts().stream()
                 .flatMap(part -> part.inputs().stream())
                 .collect(Collectors.toSet());
-        topics.addAll(review.definition().graph().namedTopics());
+        topics.addAll(pipeline.definition().graph().namedTopics());
         Map<String, Set<String>> shareGroups =
-                new HashMap<>(review.request.cluster().shareGroupsReading(topics));
-        Boundary.read(review.records)
+                new HashMap<>(pipeline.cluster().shareGroupsReading(topics));
+        Boundary.read(pipeline.records())
                 .ifPresent(boundary -> boundary.shareGroups().forEach(shareGroups::putIfAbsent));
         List<Recipient> all = Effects.recipients(review, topics, shareGroups);
         return new Resending(names.stream().map(name -> find(name, all)).toList());
@@ -52,19 +51,19 @@ record Resending(List<Recipient> recipients) {
     }
 
     /** Must be called after the recalculation, if there is one. */
-    void execute(Supplier<Review> reviews) {
+    void execute(Supplier<StoredPipeline> pipelines) {
         if (recipients.isEmpty()) {
             return;
         }
-        Review review = reviews.get();
-        Optional<Boundary> pending = Boundary.read(review.records);
-        pending.ifPresent(boundary -> boundary.withResent(names()).write(review.records));
+        StoredPipeline pipeline = pipelines.get();
+        Optional<Boundary> pending = Boundary.read(pipeline.records());
+        pending.ifPresent(boundary -> boundary.withResent(names()).write(pipeline.records()));
         Set<String> replaying = pending.map(Boundary::replaced).orElse(Set.of());
-        recipients.forEach(each -> rewind(each.reading(topic -> !replaying.contains(topic)), review));
+        recipients.forEach(each -> rewind(each.reading(topic -> !replaying.contains(topic)), pipeline));
     }
 
-    private static void rewind(Recipient recipient, Review review) {
-        LogClient log = review.request.cluster().logClient();
+    private static void rewind(Recipient recipient, StoredPipeline pipeline) {
+        LogClient log = pipeline.logClient();
         Map<TopicPartition, Long> beginnings = recipient.topics().stream()
                 .flatMap(topic -> Chain.partitions(log, topic))
                 .collect(Collectors.toMap(partition -> partition, log::beginningOffset));
@@ -77,7 +76,7 @@ record Resending(List<Recipient> recipients) {
             }
             return;
         }
-        try (Stopped stopped = new Stopped(review.request, List.of(sink))) {
+        try (Stopped stopped = new Stopped(pipeline.request(), List.of(sink))) {
             stopped.await();
             stopped.fence();
             Map<TopicPartition, Commit> commits = new HashMap<>();

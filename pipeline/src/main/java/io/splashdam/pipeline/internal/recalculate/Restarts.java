@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 final class Restarts {
 
     private final Review review;
+    private final StoredPipeline pipeline;
     private final Cluster cluster;
 
     private final Set<Part> restarted = new HashSet<>();
@@ -35,9 +36,10 @@ final class Restarts {
     private final Map<Part, Replacement> targets = new HashMap<>();
 
     /** @param first the parts that have a reason of their own to start again */
-    Restarts(Review review, List<Part> first) {
+    Restarts(Review review, StoredPipeline pipeline, List<Part> first) {
         this.review = review;
-        this.cluster = review.request.cluster();
+        this.pipeline = pipeline;
+        this.cluster = pipeline.cluster();
         first.forEach(this::restart);
         emptyDeadLetters();
     }
@@ -67,7 +69,7 @@ final class Restarts {
                 .forEach(this::empty);
         if (readsAllAgain(part)) {
             part.inputs().stream()
-                    .flatMap(topic -> review.graph.writersOf(topic).stream())
+                    .flatMap(topic -> review.graph().writersOf(topic).stream())
                     .filter(this::differsFromItsTopic)
                     .forEach(this::restart);
         }
@@ -90,10 +92,10 @@ final class Restarts {
         int before;
         do {
             before = renewed.size();
-            review.graph.parts().stream()
+            review.graph().parts().stream()
                     .flatMap(part -> Stream.ofNullable(part.deadLetterTopic()))
                     .filter(letters ->
-                            review.graph.allWritersOf(letters).stream().allMatch(this::repeatsRecords))
+                            review.graph().allWritersOf(letters).stream().allMatch(this::repeatsRecords))
                     .forEach(this::empty);
         } while (renewed.size() > before);
     }
@@ -112,12 +114,12 @@ final class Restarts {
     /** Lets all writers and readers of a topic start again. */
     private void empty(String topic) {
         renew(topic);
-        review.graph.writersOf(topic).forEach(this::restart);
+        review.graph().writersOf(topic).forEach(this::restart);
     }
 
     private void renew(String topic) {
         if (renewed.add(topic)) {
-            review.graph.readersOf(topic).forEach(this::restart);
+            review.graph().readersOf(topic).forEach(this::restart);
         }
     }
 
@@ -134,13 +136,13 @@ final class Restarts {
         if (reader.isApplication() && hasWithdrawnRecords(topic)) {
             return Optional.of("it has records that a rollback has withdrawn");
         }
-        History history = new History(review.topic(topic));
+        History history = new History(pipeline.topic(topic));
         return history.expired().or(() -> needsUpdates(reader, topic) ? history.compacted() : Optional.empty());
     }
 
     private boolean hasWithdrawnRecords(String topic) {
         LogClient logClient = cluster.logClient();
-        return review.request.withdrawal().returns(logClient.topicId(topic), logClient.partitionCount(topic)).stream()
+        return pipeline.request().withdrawal().returns(logClient.topicId(topic), logClient.partitionCount(topic)).stream()
                 .anyMatch(returns -> !returns.isEmpty());
     }
 
@@ -152,8 +154,8 @@ final class Restarts {
             return false;
         }
         boolean isUnchanged =
-                review.graph.isWrittenOnlyBy(topic, each -> review.isMirror(each) && !differsFromItsTopic(each));
-        return !(isUnchanged && review.definition().graph().isOnlyTable(topic));
+                review.graph().isWrittenOnlyBy(topic, each -> review.isMirror(each) && !differsFromItsTopic(each));
+        return !(isUnchanged && pipeline.definition().graph().isOnlyTable(topic));
     }
 
     Replacement target(Part sink) {

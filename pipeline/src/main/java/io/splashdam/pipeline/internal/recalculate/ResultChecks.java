@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import java.util.function.BiFunction;
 import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
@@ -68,7 +69,7 @@ public final class ResultChecks {
     /** Discards the results that a replay would change, or throws a {@link PipelineException} with the obstacles. */
     public Recalculation recalculate(PipelineInstance instance, Choices given) {
         Choices choices = given.allowing(keys.allowed());
-        return recalculate(instance, review -> RecalculationPlan.ofCommand(review, choices), choices);
+        return recalculate(instance, (review, pipeline) -> RecalculationPlan.ofCommand(review, pipeline, choices), choices);
     }
 
     /** Does the same for {@code serve --recalculate}. If the last start had the same options and code, only edits of files count. */
@@ -79,28 +80,28 @@ public final class ResultChecks {
         recalculate(
                 instance,
                 // Another instance may do the work while this one waits.
-                review -> options.isRecorded(review.records)
-                        ? RecalculationPlan.ofRun(review, Cause::isEdit)
-                        : RecalculationPlan.ofCommand(review, choices),
+                (review, pipeline) -> options.isRecorded(pipeline.records())
+                        ? RecalculationPlan.ofRun(review, pipeline, Cause::isEdit)
+                        : RecalculationPlan.ofCommand(review, pipeline, choices),
                 isRestart ? Choices.onlyAllowing(choices.allowed()) : choices);
         options.record(instance.records());
         hasServiceOptions = true;
     }
 
     private Recalculation recalculate(
-            PipelineInstance instance, Function<Review, RecalculationPlan> planner, Choices choices) {
+            PipelineInstance instance, BiFunction<Review, StoredPipeline, RecalculationPlan> planner, Choices choices) {
         TakeOver takeOver = reviewing(instance, reviewer -> new TakeOver(instance, choices.takenOver()));
         Set<String> all = choices.allowed();
         Recalculation result = reviewing(instance, reviewer -> {
-            new RenamedPipeline(reviewer.review()).expectNone();
+            new RenamedPipeline(reviewer.review(), reviewer.pipeline()).expectNone();
             adopt(reviewer);
-            Resending resending = Resending.of(choices.resent(), reviewer::review);
+            Resending resending = Resending.of(choices.resent(), reviewer.review(), reviewer.pipeline());
             // Nothing is lost for a recipient that gets all results again.
             Recalculation done = reviewer.recalculate(
-                    planner.compose(takeOver::addConflicts),
+                    review -> planner.apply(takeOver.withConflicts(review), reviewer.pipeline()),
                     choices.allowing(resending.names()).allowed());
             if (done.obstacles().isEmpty()) {
-                resending.execute(reviewer::review);
+                resending.execute(reviewer::pipeline);
             }
             return done;
         });
@@ -122,9 +123,10 @@ public final class ResultChecks {
                 // The start has asked only about the copy. The next run still follows its input and its code.
                 return ofCopy;
             }
-            findings.add(NewSinks.position(reviewer.review()));
-            List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review(), instance));
-            accepted.removeAll(reviewer.newReview().differences(any -> true));
+            findings.add(NewSinks.position(reviewer.review(), reviewer.pipeline().logClient()));
+            List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review(), reviewer.pipeline(), instance));
+            reviewer.forget();
+            accepted.removeAll(reviewer.review().differences(any -> true));
             return accepted;
         });
     }
@@ -138,7 +140,7 @@ public final class ResultChecks {
     public void beforeStart(PipelineInstance instance, boolean isService, boolean isSecondRun)
             throws InterruptedException {
         try (Reviewer reviewer = new Reviewer(instance, fingerprints)) {
-            new RenamedPipeline(reviewer.review()).expectNone();
+            new RenamedPipeline(reviewer.review(), reviewer.pipeline()).expectNone();
             adopt(reviewer);
             boolean recalculates = !isService && (keys.isOnChange() || isSecondRun || reviewer.hasWorkForEachRun());
             boolean hasWarned = recalculates && !recalculateOnChange(reviewer, causes(isSecondRun));
@@ -175,14 +177,14 @@ public final class ResultChecks {
     /** Gives renamed sources and new sinks their offsets. This precedes any step that stores the entries of the parts. */
     private void adopt(Reviewer reviewer) {
         reviewer.adoptRenamedSources();
-        findings.add(NewSinks.position(reviewer.review()));
+        findings.add(NewSinks.position(reviewer.review(), reviewer.pipeline().logClient()));
     }
 
     /** Records behind a boundary can be late, although a fresh run would count them. Its sources have yet to read them. */
     private static boolean isFreshRun(Review review, Optional<Replay> replay, boolean isSecondRun) {
         return replay.isPresent()
                 ? isSecondRun && replay.get().coversAllInput()
-                : isSecondRun || review.graph.parts().stream().noneMatch(review::hasProgress);
+                : isSecondRun || review.graph().parts().stream().noneMatch(review::hasProgress);
     }
 
     /** Returns false if a run continues without the recalculation that it needs. */
@@ -198,7 +200,7 @@ public final class ResultChecks {
         }
         log.warn(
                 "Pipeline {} continues, although {}",
-                reviewer.review().request.pipelineId(),
+                reviewer.review().graph().id(),
                 Refusals.describeImpossible(result, Set.of()));
         return false;
     }
@@ -233,7 +235,7 @@ public final class ResultChecks {
             }
             Recalculation next =
                     reviewer.planOnChange(review, causes(true), allowed).describe(allowed);
-            obstaclesAtEnd = RecalculationPlan.ofRun(review, causes(true))
+            obstaclesAtEnd = RecalculationPlan.ofRun(review, reviewer.pipeline(), causes(true))
                     .describe(allowed)
                     .obstacles();
             return !next.steps().isEmpty() && next.obstacles().isEmpty();

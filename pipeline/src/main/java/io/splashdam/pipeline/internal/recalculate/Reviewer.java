@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.pipeline.internal.graph.PartGraph;
+import io.splashdam.pipeline.internal.graph.TopicDefinition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelinePlan.Storage;
@@ -37,7 +39,8 @@ final class Reviewer implements AutoCloseable {
     private final Fingerprints fingerprints;
     private final LogClient logClient;
 
-    private @Nullable Review current;
+    private @Nullable Review review;
+    private @Nullable StoredPipeline pipeline;
 
     Reviewer(PipelineInstance instance, Fingerprints fingerprints) {
         this.instance = instance;
@@ -50,34 +53,58 @@ final class Reviewer implements AutoCloseable {
 
     /** Lets each renamed source continue where it was. */
     void adoptRenamedSources() {
-        while (RenamedSources.adopt(review())) {
-            current = null;
+        while (RenamedSources.adopt(review(), pipeline().records())) {
+            forget();
         }
     }
 
-    /** Returns the same review until this object has changed the log. */
+    /** Returns the same review until {@link #forget} is called. */
     Review review() {
-        Review known = current;
-        current = known != null ? known : newReview();
-        return current;
+        if (review == null) {
+            review = ReviewReader.read(pipeline(), fingerprints);
+        }
+        return review;
     }
 
-    /** Reads the log and the sources anew. */
-    Review newReview() {
-        return new Review(Request.of(logClient, instance.definition(), TIMEOUT, log::info), fingerprints);
+    /** Returns the log that belongs to the {@link #review}. */
+    StoredPipeline pipeline() {
+        if (pipeline == null) {
+            pipeline = new StoredPipeline(Request.of(logClient, instance.definition(), TIMEOUT, log::info));
+        }
+        return pipeline;
     }
 
-    /** Also runs the checks of a start, so that nothing is deleted for a version that cannot start. */
-    Review reviewWithConflicts() {
-        Review review = review();
-        return review.has(cause -> cause == Cause.UNFINISHED)
-                ? review
-                : review.withConflicts(new StartChecks(instance).conflicts());
+    /** Must be called when the log has changed. */
+    void forget() {
+        review = null;
+        pipeline = null;
+    }
+
+    /**
+     * Adds the applications whose state does not fit, and the writers of topics that lack their declared partitions. So nothing is
+     * deleted for a version that cannot start.
+     */
+    private Review reviewWithConflicts() {
+        if (review().has(cause -> cause == Cause.UNFINISHED)) {
+            return review();
+        }
+        PartGraph graph = review().graph();
+        Set<String> ids = new StartChecks(instance).conflicts();
+        Review checked = review().withConflict(
+                graph.parts(part -> part.isApplication() && ids.contains(part.id())),
+                "its topology does not match its state");
+        for (TopicDefinition topic : graph.topics()) {
+            Optional<String> wrong = pipeline().wrongPartitions(topic.name());
+            if (wrong.isPresent()) {
+                checked = checked.withConflict(graph.writersOf(topic.name()), wrong.get());
+            }
+        }
+        return checked;
     }
 
     /** Returns what a bounded run would do, and what a recalculation would do. Changes nothing. */
     PipelinePlan plan(Predicate<Cause> isCause, Set<String> allowed) {
-        Optional<PipelineException> ofRename = new RenamedPipeline(review()).refusal();
+        Optional<PipelineException> ofRename = new RenamedPipeline(review(), pipeline()).refusal();
         if (ofRename.isPresent()) {
             return new PipelinePlan(
                     List.of(), List.of(), Recalculation.NONE, false, Storage.NONE, List.of(), ofRename.get());
@@ -89,7 +116,7 @@ final class Reviewer implements AutoCloseable {
         boolean isAutomatic = !onChange.steps().isEmpty();
         Recalculation possible = isAutomatic
                 ? onChange
-                : RecalculationPlan.ofCommand(review, Choices.onlyAllowing(allowed))
+                : RecalculationPlan.ofCommand(review, pipeline(), Choices.onlyAllowing(allowed))
                         .describe(allowed);
         var shown = new Recalculation(review.differences(any -> true), possible.steps(), possible.obstacles());
         if (isAutomatic) {
@@ -105,7 +132,7 @@ final class Reviewer implements AutoCloseable {
 
     /** Returns true if a bounded run has to recalculate even without {@code recalculate.on.change}. Skips the checks of a start. */
     boolean hasWorkForEachRun() {
-        return !RecalculationPlan.ofRun(review(), cause -> false).parts().isEmpty();
+        return !RecalculationPlan.ofRun(review(), pipeline(), cause -> false).parts().isEmpty();
     }
 
     /**
@@ -114,10 +141,10 @@ final class Reviewer implements AutoCloseable {
      * @param isCause selects the causes besides the edits of mirrors
      */
     RecalculationPlan planOnChange(Review review, Predicate<Cause> isCause, Set<String> allowed) {
-        var plan = RecalculationPlan.ofRun(review, isCause);
+        var plan = RecalculationPlan.ofRun(review, pipeline(), isCause);
         boolean hasLosses = review.has(isCause.and(cause -> cause == Cause.DROPPED));
         return hasLosses && !plan.describe(allowed).obstacles().isEmpty()
-                ? RecalculationPlan.ofRun(review, isCause.and(Cause::isEdit))
+                ? RecalculationPlan.ofRun(review, pipeline(), isCause.and(Cause::isEdit))
                 : plan;
     }
 
@@ -132,10 +159,10 @@ final class Reviewer implements AutoCloseable {
             return Recalculation.NONE;
         }
         try (Election election = awaitElection(instance, logClient)) {
-            current = null;
+            forget();
             return executeIfStopped(planner.apply(reviewWithConflicts()), allowed);
         } finally {
-            current = null;
+            forget();
         }
     }
 

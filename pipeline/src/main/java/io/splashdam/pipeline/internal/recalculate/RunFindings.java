@@ -75,7 +75,7 @@ final class RunFindings {
     void update(Review review) {
         differences = review.differences(cause -> cause.kind() != Difference.Kind.CHANGED);
         repeats = review.differences((part, cause) -> part.isSource() && cause == Cause.KEPT);
-        storedLosses = review.graph.parts().stream()
+        storedLosses = review.graph().parts().stream()
                 .flatMap(part -> review.reasons(part).stream())
                 .map(Reason::loss)
                 .filter(loss -> !loss.isEmpty())

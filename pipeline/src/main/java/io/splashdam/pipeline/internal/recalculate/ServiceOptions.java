@@ -18,7 +18,7 @@ record ServiceOptions(String options, Map<String, String> fingerprints) {
 
     static ServiceOptions of(String options, Review review) {
         return new ServiceOptions(
-                options, review.graph.parts().stream().collect(Collectors.toMap(Part::key, review::fingerprint)));
+                options, review.graph().parts().stream().collect(Collectors.toMap(Part::key, review::fingerprint)));
     }
 
     boolean isRecorded(PipelineRecords records) {

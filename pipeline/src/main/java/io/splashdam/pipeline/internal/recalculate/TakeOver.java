@@ -56,12 +56,9 @@ final class TakeOver {
         }
     }
 
-    /** Returns the review, in which the sinks that take their targets over have to start again. */
-    Review addConflicts(Review review) {
-        review.graph.parts().stream()
-                .filter(part -> part.sink() != null && taken.containsKey(part.id()))
-                .forEach(part -> review.addConflict(part, "its target has the results of another log"));
-        return review;
+    /** Returns a copy of a review, in which the sinks that take their targets over have to start again. */
+    Review withConflicts(Review review) {
+        return review.withConflict(review.graph().parts(part -> part.sink() != null && taken.containsKey(part.id())), "its target has the results of another log");
     }
 
     /** Must be called after the recalculation has been recorded, so that no sink continues with the other log's results. */

@@ -14,19 +14,19 @@ import java.util.stream.Stream;
  * Collects the offsets of an input topic that a replay needs: how far each application had processed it, the {@link Boundary} of
  * effects, and the boundaries between the runs.
  */
-record TopicBookmarks(Review review, String topic) implements Bookmarks {
+record TopicBookmarks(StoredPipeline pipeline, List<RemovedPart> formerApplications, String topic) implements Bookmarks {
 
     private static final String BOUNDARY = "boundary";
 
     @Override
     public Map<String, List<Long>> read() {
         Map<String, List<Long>> all =
-                new TreeMap<>(RunBoundaries.entriesOf(topic, log().topicId(topic), review.records));
-        Boundary.read(review.records)
+                new TreeMap<>(RunBoundaries.entriesOf(topic, pipeline.logClient().topicId(topic), pipeline.records()));
+        Boundary.read(pipeline.records())
                 .flatMap(boundary -> boundary.of(topic))
                 .ifPresent(offsets -> all.put(BOUNDARY, offsets));
         for (String id : applicationIds()) {
-            List<Long> processed = review.request.cluster().application(id).processed(topic);
+            List<Long> processed = pipeline.cluster().application(id).processed(topic);
             if (processed.stream().anyMatch(offset -> offset > 0)) {
                 all.put(keyOf(id), processed);
             }
@@ -36,15 +36,15 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
 
     @Override
     public void write(Map<String, List<Long>> moved) {
-        RunBoundaries.move(moved, review.records);
-        Boundary.read(review.records)
+        RunBoundaries.move(moved, pipeline.records());
+        Boundary.read(pipeline.records())
                 .filter(any -> moved.containsKey(BOUNDARY))
                 .ifPresent(boundary -> boundary.with(topic, Objects.requireNonNull(moved.get(BOUNDARY)))
-                        .write(review.records));
+                        .write(pipeline.records()));
         for (String id : applicationIds()) {
             List<Long> offsets = moved.get(keyOf(id));
             if (offsets != null) {
-                review.request.cluster().application(id).setProcessed(topic, offsets);
+                pipeline.cluster().application(id).setProcessed(topic, offsets);
             }
         }
     }
@@ -52,8 +52,8 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
     /** Returns the ids of all applications. One that has been removed, or reads another topic now, may have processed this one. */
     private List<String> applicationIds() {
         return Stream.concat(
-                        review.graph.applications().stream().map(Part::id),
-                        review.removed(Part.Kind.APPLICATION).stream().map(RemovedPart::id))
+                        pipeline.request().graph().applications().stream().map(Part::id),
+                        formerApplications.stream().map(RemovedPart::id))
                 .toList();
     }
 
@@ -61,7 +61,5 @@ record TopicBookmarks(Review review, String topic) implements Bookmarks {
         return Part.Kind.APPLICATION.keyPrefix() + applicationId;
     }
 
-    private LogClient log() {
-        return review.request.cluster().logClient();
-    }
+    
 }

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import java.util.TreeMap;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.provenance.Cause;
@@ -16,29 +17,37 @@ import java.util.TreeSet;
 
 /**
  * Compares the present version of each part with its stored entry, and updates the entries as a start would record them. It is a
- * step of a {@link Review}, and stores nothing. Used by one thread.
+ * step of the {@link ReviewReader}, and stores nothing. Used by one thread.
  */
 final class Versions {
     /** Precedes the target of a sink among its {@link #results}. No topic has such a name. */
     private static final String TARGET = "target: ";
 
     private final Review review;
+    private final StoredPipeline pipeline;
     private final LogClient log;
     private final Map<String, Provenance> stored;
     private final Map<String, Provenance> entries;
 
-    /** @param entries a copy of the stored entries, which {@link #compare} changes */
-    Versions(Review review, Map<String, Provenance> stored, Map<String, Provenance> entries) {
+    private Versions(Review review, StoredPipeline pipeline) {
         this.review = review;
-        this.log = review.request.cluster().logClient();
-        this.stored = stored;
-        this.entries = entries;
+        this.pipeline = pipeline;
+        this.log = pipeline.logClient();
+        this.stored = review.stored();
+        this.entries = new TreeMap<>(stored);
     }
 
-    void compare() {
-        review.graph.parts().forEach(this::compareVersion);
-        review.graph.parts(Part::isSource).forEach(this::noteOnlyCopy);
-        stored.forEach(this::findFormerOutputs);
+    /** Returns the entries as a start would record them. */
+    static Map<String, Provenance> compare(Review review, StoredPipeline pipeline) {
+        var versions = new Versions(review, pipeline);
+        review.graph().parts().forEach(versions::compareVersion);
+        review.graph().parts(Part::isSource).forEach(versions::noteOnlyCopy);
+        review.stored().forEach(versions::findFormerOutputs);
+        return versions.entries;
+    }
+
+    private Provenance entry(Part part) {
+        return Objects.requireNonNull(entries.get(part.key()));
     }
 
     private void compareVersion(Part part) {
@@ -72,19 +81,19 @@ final class Versions {
                 Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
         entries.put(
                 part.key(),
-                review.entry(part)
+                entry(part)
                         .without(each -> each.cause() == Cause.CHANGED)
                         .with(change));
     }
 
     private void addStale(Part part, String text) {
-        entries.put(part.key(), review.entry(part).with(new Reason(Cause.STALE, text)));
+        entries.put(part.key(), entry(part).with(new Reason(Cause.STALE, text)));
     }
 
     /** A new part is to get all records of the topics that the pipeline can write again. */
     private void findExpiredInput(Part part) {
         for (String topic : part.inputs()) {
-            if (review.canBeWrittenAgain(topic) && new History(review.topic(topic)).hasExpired()) {
+            if (review.canBeWrittenAgain(topic) && new History(pipeline.topic(topic)).hasExpired()) {
                 addStale(part, "it has started after records of topic " + topic + " had expired");
             }
         }
@@ -93,15 +102,15 @@ final class Versions {
     /** The topic of a source that is no mirror has records that nothing can write again. */
     private void noteOnlyCopy(Part source) {
         entries.put(
-                source.key(), review.entry(source).withShared(review.isMirror(source) ? Set.of() : source.outputs()));
+                source.key(), entry(source).withShared(review.isMirror(source) ? Set.of() : source.outputs()));
     }
 
     private void findUnknownWriters(Part part) {
         for (String topic : part.outputs()) {
-            boolean isExplained = review.graph.writersOf(topic).stream().anyMatch(review::hasProgress)
+            boolean isExplained = review.graph().writersOf(topic).stream().anyMatch(review::hasProgress)
                     || stored.values().stream().anyMatch(entry -> entry.writes().contains(topic));
             if (!isExplained && log.hasRecords(topic)) {
-                entries.put(part.key(), review.entry(part).withShared(topic));
+                entries.put(part.key(), entry(part).withShared(topic));
             }
         }
     }
@@ -109,7 +118,7 @@ final class Versions {
     /** What a part has written stays when the part is renamed, is removed, or writes elsewhere. Its successor has to remove it. */
     private void findFormerOutputs(String key, Provenance before) {
         Set<String> former = new TreeSet<>(before.writes());
-        Optional<Part> present = review.graph.parts().stream()
+        Optional<Part> present = review.graph().parts().stream()
                 .filter(part -> part.key().equals(key))
                 .findAny();
         present.ifPresent(part -> former.removeAll(results(part)));
@@ -121,13 +130,13 @@ final class Versions {
             String label = isTarget ? written.substring(TARGET.length()) : "topic " + written;
             // The records of an earlier source are a part of the history.
             for (Part successor :
-                    review.graph.parts(part -> !part.isSource() && results(part).contains(written))) {
+                    review.graph().parts(part -> !part.isSource() && results(part).contains(written))) {
                 // A recipient continues where its predecessor has stopped.
                 if (!Recipient.isRecipient(successor, review)) {
                     addStale(successor, key + " no longer writes " + label + ", but its results are still there");
                 }
                 if (before.shared().contains(written)) {
-                    entries.put(successor.key(), review.entry(successor).withShared(written));
+                    entries.put(successor.key(), entry(successor).withShared(written));
                 }
                 if (present.isEmpty()) {
                     entries.put(key, retired(before));

@@ -3,11 +3,12 @@
  * starts the pipeline.
  *
  * <pre>
- *   Part: the present code ──┐                ┌─► warnings, summary, console
- *   PipelineRecords ───────────┼─► Review ──────┼─► RecalculationPlan ─► Recalculator: a reset, and sinks that replace their targets
- *   sources: their files ────┘                └─► Acceptance
+ *   the present code ─┐                          ┌─► warnings, summary, console
+ *   PipelineRecords ──┼─► ReviewReader ─► Review ┼─► RecalculationPlan ─► Recalculator: a reset, and sinks that replace their targets
+ *   sources, targets ─┘                          └─► Acceptance
  * </pre>
  *
+ * A {@code Review} is a value. Classes that also read or change the log get a {@code StoredPipeline}.
  * {@link io.splashdam.pipeline.internal.recalculate.ResultChecks} takes these steps before and after a run. {@code Effects} and {@code Replay}
  * keep sinks from sending old results again (ADR 216).
  */
