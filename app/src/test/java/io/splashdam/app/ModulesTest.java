@@ -48,7 +48,8 @@ class ModulesTest {
 
     private static final List<String> MODULES =
             Stream.concat(BELOW.keySet().stream(), ON_TOP.stream()).toList();
-    private static final Pattern CLASS_NAME = Pattern.compile("io/splashdam/(" + String.join("|", MODULES) + ")/[\\w/]+");
+    private static final Pattern CLASS_NAME =
+            Pattern.compile("io/splashdam/(" + String.join("|", MODULES) + ")/[\\w/]+");
 
     /** Has the modules that each module uses, each with one example. */
     private final Map<String, Map<String, String>> uses = new TreeMap<>();
@@ -78,7 +79,9 @@ class ModulesTest {
 
     private static boolean mayUse(String module, String other) {
         return module.equals(other)
-                || (ON_TOP.contains(module) ? !other.equals("app") : BELOW.get(module).contains(other));
+                || (ON_TOP.contains(module)
+                        ? !other.equals("app")
+                        : BELOW.get(module).contains(other));
     }
 
     private void read(Path root) throws IOException {

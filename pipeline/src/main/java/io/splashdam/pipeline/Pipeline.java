@@ -7,7 +7,6 @@ import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineFile;
 import io.splashdam.pipeline.internal.graph.PipelinePicture;
 import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
-import io.splashdam.pipeline.internal.migration.PipelineMigration;
 import io.splashdam.pipeline.internal.move.MoveOperation;
 import io.splashdam.pipeline.internal.pause.PausedParts;
 import io.splashdam.pipeline.internal.recalculate.Choices;
@@ -203,7 +202,7 @@ public final class Pipeline implements AutoCloseable {
 
     /** Returns the application with this name or id, for example for queries, or throws a {@link PipelineException}. */
     public KafkaStreams app(String name) {
-        return run.instance().app(name).streams();
+        return run.instanceWithKeptIds().app(name).streams();
     }
 
     /** Returns the only application, or throws an {@link IllegalStateException}. */
@@ -212,7 +211,7 @@ public final class Pipeline implements AutoCloseable {
             throw new IllegalStateException(
                     "Expected one application, but found " + parts.applications() + "; use app(name)");
         }
-        return run.instance().apps().get(0).streams();
+        return run.instanceWithKeptIds().apps().get(0).streams();
     }
 
     /** Lets tests reach the connectors. */
@@ -356,10 +355,8 @@ public final class Pipeline implements AutoCloseable {
 
     private ResetReport whileStopped(Operation operation, SharedOptions options) {
         Consumer<String> receiver = options.progress;
-        ResetReport report = run.whileStopped(instance -> {
-            PipelineMigration.runIfDue(instance);
-            return operation.onPipeline(instance, options.timeout, receiver == null ? log::info : receiver);
-        });
+        ResetReport report = run.whileStopped(
+                instance -> operation.onPipeline(instance, options.timeout, receiver == null ? log::info : receiver));
         if (receiver == null && !operation.isDryRun()) {
             // A note can say that results are lost, and a program may never read the report.
             report.notes().forEach(log::warn);

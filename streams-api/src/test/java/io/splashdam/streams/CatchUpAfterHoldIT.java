@@ -4,7 +4,6 @@ import static io.splashdam.streams.HeldBeforeJoinIT.writeFinalWindows;
 import static io.splashdam.streams.Rig.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.Aggregator;
 import io.splashdam.streams.kstream.EmitStrategy;
@@ -28,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

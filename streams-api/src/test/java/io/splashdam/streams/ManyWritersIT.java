@@ -71,8 +71,8 @@ class ManyWritersIT {
     @ParameterizedTest
     @CsvSource({"MEMBER, 300, exactly_once_v2, false"})
     @Tag("soak")
-    void aRestartContinuesWithinTheRecordsOfEachWriterOverTcp(Rig.Mode mode, int writers, String guarantee, boolean isLarge)
-            throws InterruptedException {
+    void aRestartContinuesWithinTheRecordsOfEachWriterOverTcp(
+            Rig.Mode mode, int writers, String guarantee, boolean isLarge) throws InterruptedException {
         aRestartContinuesWithinTheRecordsOfEachWriter(mode, writers, guarantee, isLarge);
     }
 

@@ -3,7 +3,6 @@ package io.splashdam.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import io.splashdam.streams.Rig.Mode;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
@@ -25,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,7 +52,14 @@ class NumberOfTasksIT {
 
     /** State without definitions is that of Kafka Streams. */
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, fail, false, true, false", "EMBEDDED, fail, true, true, false", "EMBEDDED, warn, true, true, true", "EMBEDDED, fail, false, false, false", "EMBEDDED, warn, true, false, false", "MEMBER, fail, true, true, true"})
+    @CsvSource({
+        "EMBEDDED, fail, false, true, false",
+        "EMBEDDED, fail, true, true, false",
+        "EMBEDDED, warn, true, true, true",
+        "EMBEDDED, fail, false, false, false",
+        "EMBEDDED, warn, true, false, false",
+        "MEMBER, fail, true, true, true"
+    })
     void stateContinuesWithItsNumberOfTasks(
             Mode how, String changes, boolean growsAll, boolean hasDefinitions, boolean isRekeyed) throws Exception {
         mode = how;

@@ -226,6 +226,8 @@ class ResetIT {
     void theCommandThatAMessageRecommendsGivesTheResultsOfOneRun(String from, String to) throws Exception {
         run();
         edit(from, to);
+        // A renamed application with the same code would just continue.
+        edit("source.in.type=log", "source.in.type=log\ncode.version=2");
         assertThat(command("run FILE").err()).contains("`splashdam recalculate FILE`");
 
         assertThat(recalculate("")).isEqualTo(ONCE);

@@ -304,8 +304,9 @@ class PipelineFileIT {
         TestPipelines.appendMinutes(temp, 0, 1);
         succeed("app=" + TestPipelines.Steps.class.getName() + " custom.steps=copy:raw:result");
 
-        assertThat(run("a>copy:raw:result").err()).contains("app.a.application.id=sums");
-        succeed("a>copy:raw:result app.a.application.id=sums");
+        assertThat(run("a>copy:raw:result code.version=2").err()).contains("app.a.application.id=sums");
+        succeed("a>copy:raw:result");
+        succeed("app=" + TestPipelines.Steps.class.getName() + " custom.steps=copy:raw:result");
 
         assertThat(TestPipelines.results(temp)).hasSize(10);
     }
@@ -315,9 +316,10 @@ class PipelineFileIT {
         TestPipelines.appendMinutes(temp, 0, 1);
         succeed("a>copy:raw:result");
 
-        assertThat(run("b>copy:raw:result").err()).contains("app.b.application.id=sums-a");
+        assertThat(run("b>copy:raw:result code.version=2").err()).contains("app.b.application.id=sums-a");
         assertThat(run("a>copy:raw:result application.id=other").err())
                 .contains("keep its id with application.id=sums.");
+        succeed("c>copy:raw:result");
         succeed("b>copy:raw:elsewhere topic.result.partitions=1");
 
         assertThat(TestPipelines.results(temp)).hasSize(10);

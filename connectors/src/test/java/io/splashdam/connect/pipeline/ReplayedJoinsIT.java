@@ -3,7 +3,6 @@ package io.splashdam.connect.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
@@ -51,6 +50,7 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,7 +114,12 @@ class ReplayedJoinsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"producer, source, direct", "source, source, mapped", "source, source, cleaned orders", "source, source, timed orders"})
+    @CsvSource({
+        "producer, source, direct",
+        "source, source, mapped",
+        "source, source, cleaned orders",
+        "source, source, timed orders"
+    })
     @Tag("soak")
     void replayRepeatsTheJoinsOfEachNightInFurtherCases(String rows, String orders, String way) throws Exception {
         replayRepeatsTheJoinsOfEachNight(rows, orders, way);
@@ -436,7 +441,8 @@ class ReplayedJoinsIT {
     @ParameterizedTest
     @CsvSource({"source, true", "producer, false"})
     @Tag("soak")
-    void restartKeepsRowsBeforeTheOrdersThatAreOnTheirWayInFurtherCases(String rows, boolean recalculates) throws Exception {
+    void restartKeepsRowsBeforeTheOrdersThatAreOnTheirWayInFurtherCases(String rows, boolean recalculates)
+            throws Exception {
         restartKeepsRowsBeforeTheOrdersThatAreOnTheirWay(rows, recalculates);
     }
 

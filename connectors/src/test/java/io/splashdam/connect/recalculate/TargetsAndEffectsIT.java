@@ -66,7 +66,9 @@ class TargetsAndEffectsIT {
                 .recalculateOnChange();
         run(named.apply("mail"));
 
-        assertThatThrownBy(() -> run(named.apply("letters"))).hasMessageContainingAll("app.letters", "foreach");
+        assertThatThrownBy(() -> run(named.apply("letters").set("code.version", "2")))
+                .hasMessageContainingAll("app.letters", "foreach");
+        run(named.apply("letters"));
 
         assertThat(calls.sum()).isEqualTo(2);
     }

@@ -4,11 +4,10 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
-import io.splashdam.pipeline.internal.migration.PipelineMigration;
+import io.splashdam.pipeline.internal.recalculate.RenamedApplications;
 import io.splashdam.pipeline.internal.reset.Operation;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
-import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.Json;
@@ -51,12 +50,13 @@ public final class Maintenance {
     ResetReport onPipeline(Terminal terminal, Operation operation, PipelineDefinition definition) {
         PipelineSettings keys = definition.settings();
         var connect = ConnectOptions.to(String.valueOf(keys.bootstrap()), definition.clientSettings());
-        ResetReport report = onLog(keys.embedded(), keys.broker(), connect.withFile(logOptions.clientFile()), log -> {
-            try (var instance = new PipelineInstance(definition, log, new RunSignals())) {
-                PipelineMigration.runIfDue(instance);
-                return operation.onPipeline(instance, Duration.ofMillis(timeout.ms()), terminal.err()::println);
-            }
-        });
+        Function<PipelineInstance, ResetReport> onInstance =
+                instance -> operation.onPipeline(instance, Duration.ofMillis(timeout.ms()), terminal.err()::println);
+        ResetReport report = onLog(
+                keys.embedded(),
+                keys.broker(),
+                connect.withFile(logOptions.clientFile()),
+                log -> new RenamedApplications(definition).withInstance(log, onInstance));
         print(terminal, report, !operation.isDryRun());
         return report;
     }

@@ -9,6 +9,7 @@ import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
 import io.splashdam.pipeline.internal.pause.RecordFailure;
 import io.splashdam.pipeline.internal.recalculate.Choices;
+import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.pipeline.internal.runtime.StartChecks;
 import io.splashdam.shell.CommandFailure;
@@ -28,6 +29,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /** Opens the log of a pipeline, and runs the pipeline until it ends, fails, or gets SIGTERM. Owned by the main thread. */
 final class Runner {
@@ -58,7 +60,7 @@ final class Runner {
     void plan(PlanReport report) {
         try (var log = OpenedLog.forPlan(definition.settings());
                 var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
-            report.print(run.checks().plan(run.instance()));
+            report.print(run.whileStopped(run.checks()::plan));
         } catch (RuntimeException e) {
             throw withExitCode(e);
         }
@@ -68,7 +70,7 @@ final class Runner {
     void accept(Terminal terminal, boolean isJson) {
         try (var log = OpenedLog.of(definition.settings(), true);
                 var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
-            List<Difference> accepted = run.checks().accept(run.instance());
+            List<Difference> accepted = run.whileStopped(run.checks()::accept);
             if (isJson) {
                 terminal.out().println(Json.line(accepted));
             } else {
@@ -106,9 +108,10 @@ final class Runner {
     boolean recalculate(RecalculateFlags flags, Goal goal, RunReport report) {
         Choices choices = flags.choices();
         return run(goal, report, run -> {
+            PipelineInstance instance = run.whileStopped(unstarted -> unstarted);
             if (goal == Goal.SERVICE) {
-                run.checks().recalculateForService(run.instance(), choices);
-            } else if (run.checks().recalculate(run.instance(), choices).steps().isEmpty()
+                run.checks().recalculateForService(instance, choices);
+            } else if (run.checks().recalculate(instance, choices).steps().isEmpty()
                     && choices.resent().isEmpty()) {
                 report.onProgress(
                         choices.includesAll()
@@ -161,6 +164,7 @@ final class Runner {
             return thread;
         });
         private boolean isOpen;
+        private @Nullable PipelineInstance lookedAt;
 
         Launch(OpenedLog log, StopRequest stop, RunReport report) {
             this.where = log.where();
@@ -202,7 +206,7 @@ final class Runner {
             PipelineException incomplete = null;
             boolean hasEnded = false;
             try (run) {
-                report.looks().begin(run.instance().apps());
+                lookAtInstance();
                 beforeStart.accept(run);
                 if (goal == Goal.SERVICE) {
                     run.serve();
@@ -240,10 +244,19 @@ final class Runner {
             return hasEnded;
         }
 
+        /** The run replaces its instance for a renamed application, and for a second run. */
+        private void lookAtInstance() {
+            PipelineInstance present = run.instance();
+            if (!present.equals(lookedAt)) {
+                lookedAt = present;
+                report.looks().begin(present.apps());
+            }
+        }
+
         private void onOpen(String addresses) {
+            lookAtInstance();
             if (isOpen) {
                 // A recalculation has started a second run.
-                report.looks().begin(run.instance().apps());
                 return;
             }
             isOpen = true;

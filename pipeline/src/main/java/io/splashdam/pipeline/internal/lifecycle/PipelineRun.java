@@ -16,8 +16,10 @@ import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.migration.PipelineMigration;
+import io.splashdam.pipeline.internal.recalculate.RenamedApplications;
 import io.splashdam.pipeline.internal.recalculate.ResultChecks;
 import io.splashdam.pipeline.internal.runtime.Drain;
 import io.splashdam.pipeline.internal.runtime.Failures;
@@ -30,6 +32,7 @@ import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
@@ -44,7 +47,7 @@ import org.slf4j.Logger;
 public final class PipelineRun implements AutoCloseable {
     private static final Logger log = EscapingLogger.of(PipelineRun.class);
 
-    private final PipelineDefinition definition;
+    private final RenamedApplications renamed;
 
     private final LogClient connection;
 
@@ -55,7 +58,7 @@ public final class PipelineRun implements AutoCloseable {
     /** Is changed only with the lock of this object. */
     private volatile RunState state = CREATED;
 
-    /** Is replaced if a run has to start again. */
+    /** Is replaced if an application has been renamed, and if a run has to start again. */
     private volatile PipelineInstance instance;
 
     private volatile boolean hasStarted;
@@ -88,7 +91,7 @@ public final class PipelineRun implements AutoCloseable {
      * @param signals lets another thread request a stop
      */
     public PipelineRun(PipelineDefinition definition, LogConnection connection, RunSignals signals) {
-        this.definition = definition;
+        this.renamed = new RenamedApplications(definition);
         this.connection = connection.unwrap(LogClient.class);
         this.signals = signals;
         this.instance = new PipelineInstance(definition, this.connection, signals);
@@ -131,12 +134,32 @@ public final class PipelineRun implements AutoCloseable {
 
     /** Reviews or changes the stored results. The action gets an instance that has not started, unless the pipeline is running. */
     public <T> T whileStopped(Function<PipelineInstance, T> action) {
-        if (state != CLOSED) {
-            return action.apply(instance);
+        if (state == CLOSED) {
+            return renamed.withInstance(connection, action);
         }
-        try (var unstarted = new PipelineInstance(definition, connection, new RunSignals())) {
-            return action.apply(unstarted);
+        if (state == CREATED) {
+            PipelineMigration.runIfDue(instance);
         }
+        return action.apply(instanceWithKeptIds());
+    }
+
+    /** Returns the instance in which renamed applications have their former ids. Before the start, that requires the log. */
+    public PipelineInstance instanceWithKeptIds() {
+        if (state == CREATED) {
+            keepIds();
+        }
+        return instance;
+    }
+
+    private void keepIds() {
+        PipelineDefinition kept = renamed.withKeptIds(instance.logClient());
+        if (!ids(kept).equals(ids(instance.definition()))) {
+            replaceInstance(kept);
+        }
+    }
+
+    private static List<String> ids(PipelineDefinition definition) {
+        return definition.graph().applications().stream().map(Part::id).toList();
     }
 
     /** Returns when the pipeline follows its input. A failure closes the pipeline. */
@@ -173,8 +196,7 @@ public final class PipelineRun implements AutoCloseable {
     private void begin(boolean serves) {
         synchronized (this) {
             if (state != CREATED) {
-                throw new IllegalStateException(
-                        "Pipeline " + definition.id() + " can start only once; build a new one");
+                throw new IllegalStateException("Pipeline " + id() + " can start only once; build a new one");
             }
             moveTo(CHECKING);
         }
@@ -216,10 +238,11 @@ public final class PipelineRun implements AutoCloseable {
     }
 
     private RunState check() throws InterruptedException {
+        PipelineMigration.runIfDue(instance);
+        keepIds();
         if (isFailureLeftToCaller) {
             instance.leaveFailureToCaller();
         }
-        PipelineMigration.runIfDue(instance);
         instance.logCopy().expectPermitted();
         instance.openServers();
         RescaleForThreads.apply(instance);
@@ -230,10 +253,10 @@ public final class PipelineRun implements AutoCloseable {
 
     private RunState open() throws InterruptedException {
         instance.open(isService);
-        checks.start().record();
+        checks.start().record(renamed);
         instance.awaitOpen();
         checks.start().recordFirstOffsets();
-        retentionsMs = new OwnRetention(definition, instance.logClient()).retentionsMs();
+        retentionsMs = new OwnRetention(instance.definition(), instance.logClient()).retentionsMs();
         onOpen.accept(instance.addresses());
         if (isService && checks.isRecalculating()) {
             // Clients cannot wait for the end of a replay.
@@ -270,7 +293,7 @@ public final class PipelineRun implements AutoCloseable {
         }
         if (needsRecalculation && !isSecondRun) {
             isSecondRun = true;
-            replaceInstance();
+            replaceInstance(instance.definition());
             return CHECKING;
         }
         return checks.start().replacesTargets() ? PUBLISHING : FINISHED;
@@ -283,7 +306,11 @@ public final class PipelineRun implements AutoCloseable {
         return FINISHED;
     }
 
-    private void replaceInstance() {
+    private String id() {
+        return renamed.given().id();
+    }
+
+    private void replaceInstance(PipelineDefinition definition) {
         instance.close();
         instance.expectCleanStop();
         synchronized (this) {
@@ -300,7 +327,7 @@ public final class PipelineRun implements AutoCloseable {
         if (!state.canPrecede(next)) {
             throw new IllegalStateException("Expected a state that can follow " + state + ", but got " + next);
         }
-        log.debug("Pipeline {}: {} to {}", definition.id(), state, next);
+        log.debug("Pipeline {}: {} to {}", id(), state, next);
         state = next;
     }
 
@@ -346,7 +373,7 @@ public final class PipelineRun implements AutoCloseable {
 
     private void expectStarted() {
         if (!hasStarted) {
-            throw new IllegalStateException("Pipeline " + definition.id() + " has not started; call serve() first");
+            throw new IllegalStateException("Pipeline " + id() + " has not started; call serve() first");
         }
     }
 

@@ -62,7 +62,8 @@ final class Acceptance {
         return review.differences(any -> true);
     }
 
-    private static void acceptInputs(Review review, StoredPipeline pipeline, List<Part> sources, PipelineInstance instance) {
+    private static void acceptInputs(
+            Review review, StoredPipeline pipeline, List<Part> sources, PipelineInstance instance) {
         try (Stopped stopped = new Stopped(pipeline.request(), sources)) {
             stopped.await();
             stopped.fence();

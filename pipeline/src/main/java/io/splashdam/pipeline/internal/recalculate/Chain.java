@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.task.TopicScan;
 import io.splashdam.streams.engine.log.LogClient;
@@ -40,8 +40,7 @@ final class Chain {
                 .filter(Part::isApplication)
                 .flatMap(last -> graph.upstream(last).stream())
                 .collect(Collectors.toSet());
-        this.applications =
-                graph.applications().stream().filter(all::contains).toList();
+        this.applications = graph.applications().stream().filter(all::contains).toList();
     }
 
     static Set<String> ids(Collection<PipelineApplication> applications) {
@@ -65,8 +64,7 @@ final class Chain {
         recipients.forEach(recipient -> addGreatest(recipient.offsets(log), present));
         // A renamed application has no offsets of its own.
         Map<TopicPartition, Long> former = new HashMap<>();
-        formerApplications
-                .forEach(part -> addGreatest(log.latestCommittedOffsets(part.id()), former));
+        formerApplications.forEach(part -> addGreatest(log.latestCommittedOffsets(part.id()), former));
 
         Map<String, List<Long>> processed = new TreeMap<>();
         for (String topic : inputs()) {

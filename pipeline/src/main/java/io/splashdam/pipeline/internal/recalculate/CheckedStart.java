@@ -87,8 +87,9 @@ public final class CheckedStart {
     }
 
     /** Stores what the next results come from. Called when the checks of the start have passed, and before any record flows. */
-    public void record() {
+    public void record(RenamedApplications renamed) {
         instance.logCopy().recordPlace();
+        renamed.addKeptIds(instance.definition().graph(), changes);
         changes.write();
         unmatched = UnmatchedEvents.beforeRun(mirroredTables, instance);
         warnings.forEach(log::warn);

@@ -30,8 +30,7 @@ record ClosedWindows(Map<String, Long> offsets) {
 
     /** Returns true if no record has been processed since the windows were closed. */
     static boolean areClosedAt(Map<String, List<Long>> processed, PipelineRecords records) {
-        return records
-                .get(TYPE, RecordType.SINGLE)
+        return records.get(TYPE, RecordType.SINGLE)
                 .filter(closed ->
                         processed.entrySet().stream().allMatch(each -> closed.isAt(each.getKey(), each.getValue())))
                 .isPresent();

@@ -33,10 +33,12 @@ record DeletedInput(String since) {
     /** Lets a stopped source and its applications continue with a new topic. It can be repeated. */
     static void accept(StoredPipeline pipeline, Part source, PipelineInstance instance) {
         String topic = pipeline.topicOf(source).name();
-        pipeline.records().put(
-                TYPE,
-                topic,
-                new DeletedInput(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString()));
+        pipeline.records()
+                .put(
+                        TYPE,
+                        topic,
+                        new DeletedInput(
+                                Instant.now().truncatedTo(ChronoUnit.SECONDS).toString()));
         new StartChecks(instance).createMissingTopics();
         pipeline.request().graph().readersOf(topic).stream()
                 .filter(Part::isApplication)

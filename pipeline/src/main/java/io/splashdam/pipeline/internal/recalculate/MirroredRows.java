@@ -1,12 +1,11 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import io.splashdam.pipeline.internal.reread.Origin;
-import io.splashdam.pipeline.internal.graph.PartGraph;
-import io.splashdam.pipeline.internal.runtime.InputKinds;
 import io.splashdam.pipeline.connector.InputReview;
-import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.reread.InputTopic;
+import io.splashdam.pipeline.internal.reread.Origin;
 import io.splashdam.pipeline.internal.reread.RowChanges;
+import io.splashdam.pipeline.internal.runtime.InputKinds;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.io.IOException;
@@ -22,7 +21,9 @@ record MirroredRows(PartGraph graph, InputKinds inputKinds, Origin origin, Input
         if (graph.isOnlyTable(topic.name())) {
             return input.revisions().isEmpty() || !changesResults() ? List.of() : input.revisions();
         }
-        return hasFurtherRows(committed) ? List.of("it has further rows, and events have been joined without them") : List.of();
+        return hasFurtherRows(committed)
+                ? List.of("it has further rows, and events have been joined without them")
+                : List.of();
     }
 
     private boolean changesResults() throws IOException {

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import io.splashdam.pipeline.internal.task.SourceOffsets.Committed;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.internal.provenance.Reason;
+import io.splashdam.pipeline.internal.task.SourceOffsets.Committed;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -40,12 +40,15 @@ final class RecalculationPlan {
      * @param isCause selects the reasons for which parts start again
      * @param isChosen selects further parts
      */
-    private RecalculationPlan(Review review, StoredPipeline pipeline, BiPredicate<Part, Cause> isCause, Predicate<Part> isChosen) {
+    private RecalculationPlan(
+            Review review, StoredPipeline pipeline, BiPredicate<Part, Cause> isCause, Predicate<Part> isChosen) {
         this.review = review;
         this.pipeline = pipeline;
 
         this.isCause = isCause;
-        this.restarts = new Restarts(review, pipeline,
+        this.restarts = new Restarts(
+                review,
+                pipeline,
                 review.graph().parts(part -> isChosen.test(part) || (hasCause(part) && startsAgainUnnamed(part))));
     }
 
@@ -56,7 +59,9 @@ final class RecalculationPlan {
      * @param isCause selects further causes
      */
     static RecalculationPlan ofRun(Review review, StoredPipeline pipeline, Predicate<Cause> isCause) {
-        return new RecalculationPlan(review, pipeline,
+        return new RecalculationPlan(
+                review,
+                pipeline,
                 (part, cause) ->
                         isCause.test(cause) || cause == Cause.UNFINISHED || (review.isMirror(part) && cause.isEdit()),
                 part -> false);
@@ -66,7 +71,9 @@ final class RecalculationPlan {
     static RecalculationPlan ofCommand(Review review, StoredPipeline pipeline, Choices choices) {
         Set<Part> named =
                 choices.reread().stream().map(name -> sourceNamed(name, review)).collect(Collectors.toSet());
-        return new RecalculationPlan(review, pipeline,
+        return new RecalculationPlan(
+                review,
+                pipeline,
                 (part, cause) -> cause != Cause.KEPT,
                 part -> named.contains(part) || (choices.includesAll() && isFirstOfAll(part, review)));
     }
@@ -110,7 +117,9 @@ final class RecalculationPlan {
 
     Rereads rereads() {
         if (rereads == null) {
-            rereads = new Rereads(review, pipeline,
+            rereads = new Rereads(
+                    review,
+                    pipeline,
                     parts().stream()
                             .filter(part -> review.input(part).isPresent())
                             .toList());
@@ -183,8 +192,7 @@ final class RecalculationPlan {
 
     /** Returns true if a topic exists, and only sources write it. */
     boolean isInput(String topic) {
-        return pipeline.logClient().partitionCount(topic) > 0
-                && review.graph().isWrittenOnlyBy(topic, Part::isSource);
+        return pipeline.logClient().partitionCount(topic) > 0 && review.graph().isWrittenOnlyBy(topic, Part::isSource);
     }
 
     /** Returns true for a source that starts again, and whose origin cannot be compared with its topics, such as a plugin. */

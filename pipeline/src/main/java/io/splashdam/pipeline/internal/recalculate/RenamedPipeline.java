@@ -25,7 +25,8 @@ record RenamedPipeline(Review review, StoredPipeline pipeline) {
     Optional<PipelineException> refusal() {
         return review.graph().parts(this::startsInFilledTopic).stream()
                 .flatMap(source -> PipelineRecords.ofAllPipelines(pipeline.logClient()).stream()
-                        .filter(other -> !other.pipelineId().equals(review.graph().id()))
+                        .filter(other ->
+                                !other.pipelineId().equals(review.graph().id()))
                         .filter(other -> hasRead(other, source))
                         .map(other -> refusal(source, other.pipelineId())))
                 .findFirst();

@@ -1,7 +1,7 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
 import java.util.Optional;
@@ -36,8 +36,7 @@ final class RenamedSources {
 
     private static void adopt(Part source, RemovedPart former, PipelineRecords records) {
         SourceOffsets.adopt(records, source.id(), former.id());
-        records
-                .read()
+        records.read()
                 .put(Provenance.TYPE, source.key(), former.entry())
                 .delete(Provenance.TYPE, former.key())
                 .write();

@@ -34,7 +34,8 @@ final class Rereads {
                     .obstacle(source.id(), pipeline.topicOf(source).name())
                     .ifPresent(text -> addObstacle(source.toString(), text, true));
             try {
-                OriginComparison comparison = pipeline.comparison(source, review.input(source).orElseThrow());
+                OriginComparison comparison =
+                        pipeline.comparison(source, review.input(source).orElseThrow());
                 comparisons.put(source, comparison);
                 comparison.loss().ifPresent(text -> addObstacle(source.toString(), text, true));
             } catch (IOException e) {

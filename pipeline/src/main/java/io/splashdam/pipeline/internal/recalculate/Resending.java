@@ -28,8 +28,7 @@ record Resending(List<Recipient> recipients) {
                 .flatMap(part -> part.inputs().stream())
                 .collect(Collectors.toSet());
         topics.addAll(pipeline.definition().graph().namedTopics());
-        Map<String, Set<String>> shareGroups =
-                new HashMap<>(pipeline.cluster().shareGroupsReading(topics));
+        Map<String, Set<String>> shareGroups = new HashMap<>(pipeline.cluster().shareGroupsReading(topics));
         Boundary.read(pipeline.records())
                 .ifPresent(boundary -> boundary.shareGroups().forEach(shareGroups::putIfAbsent));
         List<Recipient> all = Effects.recipients(review, topics, shareGroups);

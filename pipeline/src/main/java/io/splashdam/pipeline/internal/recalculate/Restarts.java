@@ -142,7 +142,11 @@ final class Restarts {
 
     private boolean hasWithdrawnRecords(String topic) {
         LogClient logClient = cluster.logClient();
-        return pipeline.request().withdrawal().returns(logClient.topicId(topic), logClient.partitionCount(topic)).stream()
+        return pipeline
+                .request()
+                .withdrawal()
+                .returns(logClient.topicId(topic), logClient.partitionCount(topic))
+                .stream()
                 .anyMatch(returns -> !returns.isEmpty());
     }
 

@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import java.util.function.BiFunction;
 import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
@@ -20,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,7 +68,8 @@ public final class ResultChecks {
     /** Discards the results that a replay would change, or throws a {@link PipelineException} with the obstacles. */
     public Recalculation recalculate(PipelineInstance instance, Choices given) {
         Choices choices = given.allowing(keys.allowed());
-        return recalculate(instance, (review, pipeline) -> RecalculationPlan.ofCommand(review, pipeline, choices), choices);
+        return recalculate(
+                instance, (review, pipeline) -> RecalculationPlan.ofCommand(review, pipeline, choices), choices);
     }
 
     /** Does the same for {@code serve --recalculate}. If the last start had the same options and code, only edits of files count. */
@@ -123,8 +123,10 @@ public final class ResultChecks {
                 // The start has asked only about the copy. The next run still follows its input and its code.
                 return ofCopy;
             }
-            findings.add(NewSinks.position(reviewer.review(), reviewer.pipeline().logClient()));
-            List<Difference> accepted = new ArrayList<>(Acceptance.execute(reviewer.review(), reviewer.pipeline(), instance));
+            findings.add(
+                    NewSinks.position(reviewer.review(), reviewer.pipeline().logClient()));
+            List<Difference> accepted =
+                    new ArrayList<>(Acceptance.execute(reviewer.review(), reviewer.pipeline(), instance));
             reviewer.forget();
             accepted.removeAll(reviewer.review().differences(any -> true));
             return accepted;

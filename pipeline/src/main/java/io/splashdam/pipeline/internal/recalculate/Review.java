@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import io.splashdam.pipeline.internal.task.SourceOffsets.Committed;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.InputReview;
@@ -14,6 +13,7 @@ import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.provenance.Reason;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.runtime.InputKinds;
+import io.splashdam.pipeline.internal.task.SourceOffsets.Committed;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

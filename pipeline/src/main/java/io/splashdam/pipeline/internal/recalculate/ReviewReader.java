@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import io.splashdam.pipeline.internal.reread.Origin;
-import io.splashdam.pipeline.internal.task.SourceOffsets.Committed;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RepeatingSource;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
@@ -13,8 +11,10 @@ import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.provenance.Reason;
+import io.splashdam.pipeline.internal.reread.Origin;
 import io.splashdam.pipeline.internal.runtime.InputKinds;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
+import io.splashdam.pipeline.internal.task.SourceOffsets.Committed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,10 +53,11 @@ final class ReviewReader {
         Map<String, String> topicsBySource = graph.connectors().stream()
                 .filter(ConnectorDefinition::isSource)
                 .collect(Collectors.toMap(ConnectorDefinition::name, ConnectorDefinition::topic));
-        var reader =
-                new ReviewReader(pipeline, stored, SourceOffsets.committed(pipeline.logClient(), metadata, topicsBySource));
+        var reader = new ReviewReader(
+                pipeline, stored, SourceOffsets.committed(pipeline.logClient(), metadata, topicsBySource));
         Map<String, PartReview> parts = new HashMap<>();
-        graph.parts().forEach(part -> parts.put(part.key(), reader.read(part, fingerprints.of(part), due.get(part.key()))));
+        graph.parts()
+                .forEach(part -> parts.put(part.key(), reader.read(part, fingerprints.of(part), due.get(part.key()))));
         var review = new Review(graph, reader.inputKinds, parts, stored, stored);
         return review.withEntries(Versions.compare(review, pipeline));
     }
@@ -120,7 +121,9 @@ final class ReviewReader {
     private boolean hasProgress(Part part) {
         return progress.computeIfAbsent(part, _ -> {
             if (part.isSource()) {
-                return part.source() == null ? hasOutput(part) : !committed(part).offsets().isEmpty();
+                return part.source() == null
+                        ? hasOutput(part)
+                        : !committed(part).offsets().isEmpty();
             }
             return pipeline.logClient().latestCommittedOffsets(part.group(graph.id())).values().stream()
                     .anyMatch(offset -> offset > 0);

@@ -1,12 +1,12 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import io.splashdam.pipeline.internal.graph.PartGraph;
-import io.splashdam.pipeline.internal.graph.TopicDefinition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.PipelinePlan.Storage;
 import io.splashdam.pipeline.Recalculation;
 import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.pipeline.internal.graph.PartGraph;
+import io.splashdam.pipeline.internal.graph.TopicDefinition;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.reset.Request;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
@@ -91,8 +91,8 @@ final class Reviewer implements AutoCloseable {
         PartGraph graph = review().graph();
         Set<String> ids = new StartChecks(instance).conflicts();
         Review checked = review().withConflict(
-                graph.parts(part -> part.isApplication() && ids.contains(part.id())),
-                "its topology does not match its state");
+                        graph.parts(part -> part.isApplication() && ids.contains(part.id())),
+                        "its topology does not match its state");
         for (TopicDefinition topic : graph.topics()) {
             Optional<String> wrong = pipeline().wrongPartitions(topic.name());
             if (wrong.isPresent()) {
@@ -132,7 +132,9 @@ final class Reviewer implements AutoCloseable {
 
     /** Returns true if a bounded run has to recalculate even without {@code recalculate.on.change}. Skips the checks of a start. */
     boolean hasWorkForEachRun() {
-        return !RecalculationPlan.ofRun(review(), pipeline(), cause -> false).parts().isEmpty();
+        return !RecalculationPlan.ofRun(review(), pipeline(), cause -> false)
+                .parts()
+                .isEmpty();
     }
 
     /**

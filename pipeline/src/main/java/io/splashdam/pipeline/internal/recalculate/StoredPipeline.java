@@ -1,12 +1,12 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import io.splashdam.pipeline.internal.reread.Origin;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.reread.InputTopic;
+import io.splashdam.pipeline.internal.reread.Origin;
 import io.splashdam.pipeline.internal.reread.OriginComparison;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.reset.Request;

@@ -58,7 +58,9 @@ final class TakeOver {
 
     /** Returns a copy of a review, in which the sinks that take their targets over have to start again. */
     Review withConflicts(Review review) {
-        return review.withConflict(review.graph().parts(part -> part.sink() != null && taken.containsKey(part.id())), "its target has the results of another log");
+        return review.withConflict(
+                review.graph().parts(part -> part.sink() != null && taken.containsKey(part.id())),
+                "its target has the results of another log");
     }
 
     /** Must be called after the recalculation has been recorded, so that no sink continues with the other log's results. */

@@ -3,7 +3,6 @@ package io.splashdam.pipeline.internal.recalculate;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.reread.Bookmarks;
 import io.splashdam.pipeline.internal.runtime.RunBoundaries;
-import io.splashdam.streams.engine.log.LogClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,14 +13,15 @@ import java.util.stream.Stream;
  * Collects the offsets of an input topic that a replay needs: how far each application had processed it, the {@link Boundary} of
  * effects, and the boundaries between the runs.
  */
-record TopicBookmarks(StoredPipeline pipeline, List<RemovedPart> formerApplications, String topic) implements Bookmarks {
+record TopicBookmarks(StoredPipeline pipeline, List<RemovedPart> formerApplications, String topic)
+        implements Bookmarks {
 
     private static final String BOUNDARY = "boundary";
 
     @Override
     public Map<String, List<Long>> read() {
-        Map<String, List<Long>> all =
-                new TreeMap<>(RunBoundaries.entriesOf(topic, pipeline.logClient().topicId(topic), pipeline.records()));
+        Map<String, List<Long>> all = new TreeMap<>(
+                RunBoundaries.entriesOf(topic, pipeline.logClient().topicId(topic), pipeline.records()));
         Boundary.read(pipeline.records())
                 .flatMap(boundary -> boundary.of(topic))
                 .ifPresent(offsets -> all.put(BOUNDARY, offsets));
@@ -60,6 +60,4 @@ record TopicBookmarks(StoredPipeline pipeline, List<RemovedPart> formerApplicati
     private static String keyOf(String applicationId) {
         return Part.Kind.APPLICATION.keyPrefix() + applicationId;
     }
-
-    
 }

@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import java.util.TreeMap;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.provenance.Cause;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -81,9 +81,7 @@ final class Versions {
                 Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
         entries.put(
                 part.key(),
-                entry(part)
-                        .without(each -> each.cause() == Cause.CHANGED)
-                        .with(change));
+                entry(part).without(each -> each.cause() == Cause.CHANGED).with(change));
     }
 
     private void addStale(Part part, String text) {
@@ -101,8 +99,7 @@ final class Versions {
 
     /** The topic of a source that is no mirror has records that nothing can write again. */
     private void noteOnlyCopy(Part source) {
-        entries.put(
-                source.key(), entry(source).withShared(review.isMirror(source) ? Set.of() : source.outputs()));
+        entries.put(source.key(), entry(source).withShared(review.isMirror(source) ? Set.of() : source.outputs()));
     }
 
     private void findUnknownWriters(Part part) {
@@ -129,8 +126,8 @@ final class Versions {
             }
             String label = isTarget ? written.substring(TARGET.length()) : "topic " + written;
             // The records of an earlier source are a part of the history.
-            for (Part successor :
-                    review.graph().parts(part -> !part.isSource() && results(part).contains(written))) {
+            for (Part successor : review.graph()
+                    .parts(part -> !part.isSource() && results(part).contains(written))) {
                 // A recipient continues where its predecessor has stopped.
                 if (!Recipient.isRecipient(successor, review)) {
                     addStale(successor, key + " no longer writes " + label + ", but its results are still there");

@@ -1,8 +1,12 @@
 package io.splashdam.pipeline.internal.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
+import io.splashdam.pipeline.internal.metadata.PipelineRecords;
+import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -15,11 +19,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Refuses an application that would write all its results again, because it or its pipeline has been renamed. */
+/**
+ * Refuses a new application that would write all its results again, and cannot keep its id by itself: it has been renamed and edited
+ * at once, or its pipeline has been renamed.
+ */
 record RenameCheck(PartGraph parts, LogClient logClient) {
     private static final Logger log = LoggerFactory.getLogger(RenameCheck.class);
 
-    /** Throws a {@link StartFailure} if an application is new, and seems to have had another id. */
+    /** Throws a {@link StartFailure} if an application is new, and a former one has read its input. */
     void verify() {
         for (PipelineApplication each : parts.applications()) {
             String id = each.config().applicationId();
@@ -58,19 +65,35 @@ record RenameCheck(PartGraph parts, LogClient logClient) {
                 .map(each -> each.config().applicationId());
     }
 
-    /** Returns the groups outside of the pipeline whose names the application may have had. */
+    /** Returns the ids outside of the pipeline that the application may have had. */
     private Set<String> possibleIds(PipelineApplication application) {
-        // This is the id of an application without a name.
+        // An application that has run without a pipeline has left no record.
         Set<String> ids = new TreeSet<>(Set.of(parts.id()));
-        // A similar name alone proves nothing, because many applications read the same topic.
+        // Many applications read the same topic, so only the results can show a predecessor.
         if (application.hasUnknownOutputs()
                 || application.writtenTopics().stream().anyMatch(logClient::hasRecords)) {
-            ids.addAll(logClient.groups(
-                    group -> group.startsWith(parts.id() + "-") || group.endsWith("-" + application.name())));
+            for (PipelineRecords pipeline : PipelineRecords.ofAllPipelines(logClient)) {
+                String namesake = pipeline.pipelineId() + "-" + application.name();
+                recordedIds(pipeline).stream()
+                        .filter(id -> pipeline.pipelineId().equals(parts.id()) || id.equals(namesake))
+                        .forEach(ids::add);
+            }
         }
         parts.applications().forEach(each -> ids.remove(each.config().applicationId()));
         parts.connectors().forEach(each -> ids.remove(parts.id() + "-" + each.name()));
         return ids;
+    }
+
+    private static Set<String> recordedIds(PipelineRecords pipeline) {
+        try {
+            return pipeline.read()
+                    .under(Provenance.TYPE, Part.Kind.APPLICATION.keyPrefix())
+                    .keySet();
+        } catch (LogAccessFailure | PipelineException e) {
+            // ACLs may deny the records of another team's pipeline, and it may run another release.
+            log.debug("The records of pipeline {} cannot be read", pipeline.pipelineId(), e);
+            return Set.of();
+        }
     }
 
     private boolean hasRead(String group, Set<String> topics) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.console.StepReport;
@@ -43,6 +42,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,7 +98,8 @@ class TimersIT {
     @ParameterizedTest
     @ValueSource(strings = {"packed"})
     @Tag("soak")
-    void unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculationWithAPackedExchange(String exchange) throws Exception {
+    void unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculationWithAPackedExchange(String exchange)
+            throws Exception {
         unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculation(exchange);
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.api.Tag;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.local.LocalReader;
@@ -41,6 +40,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,8 +155,8 @@ class KafkaClusterIT {
     @ParameterizedTest
     @CsvSource({"AT_LEAST_ONCE, LOCAL, none", "EXACTLY_ONCE, TOPIC, none"})
     @Tag("soak")
-    void countsGoOnWhereTheyStoodAfterARestartInFurtherCases(ProcessingGuarantee guarantee, ExchangeMode exchange, String compression)
-            throws Exception {
+    void countsGoOnWhereTheyStoodAfterARestartInFurtherCases(
+            ProcessingGuarantee guarantee, ExchangeMode exchange, String compression) throws Exception {
         countsGoOnWhereTheyStoodAfterARestart(guarantee, exchange, compression);
     }
 

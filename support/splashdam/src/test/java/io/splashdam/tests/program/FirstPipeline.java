@@ -3,7 +3,6 @@ package io.splashdam.tests.program;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 
 /** Copies the program and the files of first-pipeline.md to a directory, and runs the program there in processes. */
 final class FirstPipeline implements AutoCloseable {
@@ -35,8 +35,10 @@ final class FirstPipeline implements AutoCloseable {
         this.directory = directory;
         this.javaOptions = List.of(javaOptions);
         // An archive of classes requires that the class path begins with its jars.
-        Stream<String> others = Stream.concat(Stream.of(directory.toString()), classPath().filter(entry -> !isJar(entry)));
-        this.classPath = Stream.concat(classPath().filter(FirstPipeline::isJar), others).collect(joining(File.pathSeparator));
+        Stream<String> others =
+                Stream.concat(Stream.of(directory.toString()), classPath().filter(entry -> !isJar(entry)));
+        this.classPath =
+                Stream.concat(classPath().filter(FirstPipeline::isJar), others).collect(joining(File.pathSeparator));
         Files.writeString(directory.resolve("shops.csv"), blocks(PAGE, "csv").get(0));
         Files.writeString(directory.resolve("orders.csv"), blocks(PAGE, "csv").get(1));
         compile(source -> source);
@@ -109,7 +111,8 @@ final class FirstPipeline implements AutoCloseable {
                 .redirectOutput(directory.resolve("out").toFile())
                 .redirectError(directory.resolve("err").toFile());
         // Tests run at the same time, and a program does not start while it has a data directory elsewhere.
-        builder.environment().put("XDG_STATE_HOME", directory.resolve("user-state").toString());
+        builder.environment()
+                .put("XDG_STATE_HOME", directory.resolve("user-state").toString());
         Process process = builder.start();
         processes.add(process);
         return process;

@@ -2,8 +2,8 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.splashdam.broker.process.Soak;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
