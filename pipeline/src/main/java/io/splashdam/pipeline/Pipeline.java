@@ -200,7 +200,10 @@ public final class Pipeline implements AutoCloseable {
         return run.instance().paused();
     }
 
-    /** Returns the application with this name or id, for example for queries, or throws a {@link PipelineException}. */
+    /**
+     * Returns the application with this name or id, for example for queries, or throws a {@link PipelineException}. Before the
+     * start, it reads the log to find the id of a renamed application.
+     */
     public KafkaStreams app(String name) {
         return run.instanceWithKeptIds().app(name).streams();
     }

@@ -153,8 +153,11 @@ public final class PipelineRun implements AutoCloseable {
 
     private void keepIds() {
         PipelineDefinition kept = renamed.withKeptIds(instance.logClient());
-        if (!ids(kept).equals(ids(instance.definition()))) {
-            replaceInstance(kept);
+        // Another thread may ask for an application while the pipeline starts.
+        synchronized (this) {
+            if (!ids(kept).equals(ids(instance.definition()))) {
+                replaceInstance(kept);
+            }
         }
     }
 

@@ -63,7 +63,14 @@ final class FirstPipeline implements AutoCloseable {
         String jars = classPath().filter(FirstPipeline::isJar).collect(joining(File.pathSeparator));
         Path log = directory.resolve("archive.log");
         Process dump = new ProcessBuilder(
-                        JAVA, "-cp", jars, NATIVE_ACCESS, "-Xshare:dump", "-XX:SharedClassListFile=" + loaded, option)
+                        JAVA,
+                        "-cp",
+                        jars,
+                        NATIVE_ACCESS,
+                        "-XX:+UseSerialGC",
+                        "-Xshare:dump",
+                        "-XX:SharedClassListFile=" + loaded,
+                        option)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
