@@ -41,6 +41,7 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,7 +90,7 @@ class GeneratedClassesIT {
     @ParameterizedTest
     @EnumSource(
             value = StringType.class,
-            names = {"CharSequence", "String"})
+            names = {"String"})
     void classesOfAvrosCompilerFindTheirFiles(StringType strings) throws Exception {
         var parser = new SchemaParser();
         for (String name : List.of("currency", "money", "line", "order")) {
@@ -123,6 +124,15 @@ class GeneratedClassesIT {
             assertThat(copy(serde, "events", "back", "use.latest.version", true))
                     .isEqualTo(second + " " + withTax);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = StringType.class,
+            names = {"CharSequence"})
+    @Tag("soak")
+    void classesOfAvrosCompilerFindTheirFilesWithCharSequences(StringType strings) throws Exception {
+        classesOfAvrosCompilerFindTheirFiles(strings);
     }
 
     /** For the options of {@code due}, see https://github.com/confluentinc/schema-registry/issues/4470. */

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,7 +143,7 @@ class ExpiredPartnerIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, rocksDB", "EMBEDDED, in_memory", "STANDALONE, in_memory", "MEMBER, rocksDB"})
+    @CsvSource({"EMBEDDED, rocksDB", "EMBEDDED, in_memory"})
     void heldWindowOutlastsAWeekOfTheOtherInput(Mode mode, String store) throws Exception {
         try (Rig rig = new Rig(temp).withoutWait()) {
             Consumer<StreamsBuilder> topology = builder -> finalResults(builder, "in")
@@ -175,6 +176,13 @@ class ExpiredPartnerIT {
                         .isPositive());
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STANDALONE, in_memory", "MEMBER, rocksDB"})
+    @Tag("soak")
+    void heldWindowOutlastsAWeekOfTheOtherInputOverTcp(Mode mode, String store) throws Exception {
+        heldWindowOutlastsAWeekOfTheOtherInput(mode, store);
     }
 
     @ParameterizedTest

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -245,7 +246,7 @@ class GrowingTopicsIT {
 
     /** Watermarks, delays and retries have stores too, but these do not depend on which keys a partition has. */
     @ParameterizedTest
-    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "MEMBER, false", "MEMBER, true"})
+    @CsvSource({"EMBEDDED, false", "EMBEDDED, true", "MEMBER, true"})
     void stateBehindAFixedRepartitioningOutlivesNewPartitions(Mode mode, boolean isRestarted) throws Exception {
         Consumer<StreamsBuilder> topology = builder -> builder.stream(
                         "in", Consumed.<String, String>as("in").withWatermarks(Watermarks.ascending()))
@@ -278,6 +279,13 @@ class GrowingTopicsIT {
         writeToEachPartition(4, 210);
 
         Rig.eventually(() -> assertThat(rig.lines.values("out")).containsExactly("0: 2", "100: 6"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MEMBER, false"})
+    @Tag("soak")
+    void stateBehindAFixedRepartitioningOutlivesNewPartitionsOverTcp(Mode mode, boolean isRestarted) throws Exception {
+        stateBehindAFixedRepartitioningOutlivesNewPartitions(mode, isRestarted);
     }
 
     private void writeToEachPartition(int partitions, long... timestampsMs) {

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +58,6 @@ class NumberOfTasksIT {
         "EMBEDDED, warn, true, true, true",
         "EMBEDDED, fail, false, false, false",
         "EMBEDDED, warn, true, false, false",
-        "MEMBER, fail, true, true, false",
         "MEMBER, fail, true, true, true"
     })
     void stateContinuesWithItsNumberOfTasks(
@@ -78,6 +78,14 @@ class NumberOfTasksIT {
         run(counting(keys));
 
         assertThat(counts.values()).hasSize(100).containsOnly(3L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MEMBER, fail, true, true, false"})
+    @Tag("soak")
+    void stateContinuesWithItsNumberOfTasksInFurtherCases(
+            Mode how, String changes, boolean growsAll, boolean hasDefinitions, boolean isRekeyed) throws Exception {
+        stateContinuesWithItsNumberOfTasks(how, changes, growsAll, hasDefinitions, isRekeyed);
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -59,7 +60,7 @@ class ResultsByDepthIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    @EnumSource(names = {"EMBEDDED"})
     void answerFindsItsRequest(Mode mode) throws Exception {
         request(0, REQUESTS / 2);
         KafkaStreams first = rig.start(mode, ResultsByDepthIT::joinThroughTopic, "heartbeat.interval.ms", 100);
@@ -71,6 +72,13 @@ class ResultsByDepthIT {
         request(REQUESTS / 2, REQUESTS);
 
         eventually(() -> assertThat(rig.lines.values("out")).hasSize(REQUESTS).doesNotHaveDuplicates());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MEMBER"})
+    @Tag("soak")
+    void answerFindsItsRequestOverTcp(Mode mode) throws Exception {
+        answerFindsItsRequest(mode);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.TestSource;
 import io.splashdam.connect.TestSource.Polled;
@@ -23,6 +24,7 @@ import java.util.Random;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,11 +40,12 @@ class FilesAgainstDuckDbTest {
     private Random random;
 
     static IntStream seeds() {
-        return IntStream.range(0, Boolean.getBoolean("soak") ? 200 : 30);
+        return IntStream.range(0, Soak.size(200, 10));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("scaled")
     void dialectsOfCsv(int seed) throws Exception {
         random = new Random(seed * 7919L);
         String lineEnd = pick("\n", "\r\n");
@@ -108,6 +111,7 @@ class FilesAgainstDuckDbTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("scaled")
     void partitionsThatDuckDbHasWritten(int seed) throws Exception {
         random = new Random(seed * 7919L);
         String type = List.of("csv", "json", "parquet").get(seed % 3);

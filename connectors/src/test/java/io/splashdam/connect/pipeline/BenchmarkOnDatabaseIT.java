@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
@@ -32,15 +33,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Includes a sink that is defined in Java in a benchmark, after the real pipeline has written its table. */
 @ParameterizedClass
-@ValueSource(strings = {"postgresql", "sqlite"})
+@MethodSource("products")
+@Tag("scaled")
 class BenchmarkOnDatabaseIT {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
@@ -76,6 +79,10 @@ class BenchmarkOnDatabaseIT {
                         "sales",
                         JdbcSink.into(Database.at(url), "sales").upserting("id").creatingTable(),
                         Order.class);
+    }
+
+    static List<String> products() {
+        return Soak.isOn() ? List.of("postgresql", "sqlite") : List.of("sqlite");
     }
 
     @BeforeEach

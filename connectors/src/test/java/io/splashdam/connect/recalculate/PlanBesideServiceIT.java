@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +67,7 @@ class PlanBesideServiceIT {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
+    @ValueSource(booleans = {true})
     void thePlanBeginsWithItsAnswerAndTheServiceContinues(boolean isEmbedded) throws Exception {
         var input = new ShopFiles(directory);
         input.addMany("a", 20);
@@ -94,6 +95,13 @@ class PlanBesideServiceIT {
             }
             assertThat(input.found(RUNNING)).isEqualTo(input.expected(RUNNING));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false})
+    @Tag("soak")
+    void thePlanBeginsWithItsAnswerAndTheServiceContinuesOverTcp(boolean isEmbedded) throws Exception {
+        thePlanBeginsWithItsAnswerAndTheServiceContinues(isEmbedded);
     }
 
     private void awaitSent(int count) {

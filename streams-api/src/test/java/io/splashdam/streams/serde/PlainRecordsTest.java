@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.splashdam.broker.process.Soak;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.serde.RoundTripTest.Status;
@@ -26,11 +27,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.StringJoiner;
 import org.apache.kafka.common.serialization.Serde;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares {@link PlainRecordReader} and {@link PlainRecordWriter} with Jackson's general code, which a given mapper uses. */
+@Tag("scaled")
 class PlainRecordsTest {
     /** Each character is a byte. Most values are tried with and without quotes. */
     private static final String[] VALUES =
@@ -80,7 +83,7 @@ class PlainRecordsTest {
     record Inner(Primitives primitives, String text) {}
 
     private final long seed = Long.getLong("seed", 1);
-    private final int rounds = Integer.getInteger("rounds", 1_500);
+    private final int rounds = Integer.getInteger("rounds", Soak.size(15_000, 400));
     private final Random random = new Random(seed);
     private final RandomValues values = new RandomValues(random);
     private final ObjectMapper mapper = JsonSerde.newMapper();

@@ -42,6 +42,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +76,7 @@ class TimersIT {
 
     /** Each night has more due timers than one step takes, and its newest record is in only one task. */
     @ParameterizedTest
-    @ValueSource(strings = {"local", "packed"})
+    @ValueSource(strings = {"local"})
     void unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculation(String exchange) throws Exception {
         PipelineBuilder definition = unpaid(Duration.ofHours(6)).set("exchange", exchange);
         Random random = new Random(1);
@@ -92,6 +93,14 @@ class TimersIT {
         run(definition, new RunOptions().closeWindows());
 
         assertThat(alerts()).isEqualTo(query(Long.MAX_VALUE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"packed"})
+    @Tag("soak")
+    void unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculationWithAPackedExchange(String exchange)
+            throws Exception {
+        unsortedNightsGiveTheResultsOfAQueryAlsoAfterARescaleAndARecalculation(exchange);
     }
 
     @Test

@@ -40,6 +40,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,12 +127,7 @@ class KafkaClusterIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "EXACTLY_ONCE, LOCAL, lz4",
-        "AT_LEAST_ONCE, LOCAL, none",
-        "EXACTLY_ONCE, TOPIC, none",
-        "AT_LEAST_ONCE, TOPIC, lz4"
-    })
+    @CsvSource({"EXACTLY_ONCE, LOCAL, lz4", "AT_LEAST_ONCE, TOPIC, lz4"})
     void countsGoOnWhereTheyStoodAfterARestart(ProcessingGuarantee guarantee, ExchangeMode exchange, String compression)
             throws Exception {
         write(compression, 100, "a b a");
@@ -154,6 +150,14 @@ class KafkaClusterIT {
             app.start();
             awaitCounts(app, Map.of("a", 200L, "b", 200L, "c", 10L));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AT_LEAST_ONCE, LOCAL, none", "EXACTLY_ONCE, TOPIC, none"})
+    @Tag("soak")
+    void countsGoOnWhereTheyStoodAfterARestartInFurtherCases(
+            ProcessingGuarantee guarantee, ExchangeMode exchange, String compression) throws Exception {
+        countsGoOnWhereTheyStoodAfterARestart(guarantee, exchange, compression);
     }
 
     @Test

@@ -27,6 +27,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,7 +68,7 @@ class TransactionsIT {
     // ---- Clients of all versions
 
     @ParameterizedTest
-    @ValueSource(strings = {"kafka-clients-3", "kafka-clients-2"})
+    @ValueSource(strings = {"kafka-clients-2"})
     void olderClientsCommitAbortCopyAndFence(String jar) throws Exception {
         try (ClientLoader loader = ClientLoader.of(Path.of("target", "clients", jar + ".jar"))) {
             Thread thread = Thread.currentThread();
@@ -83,6 +84,13 @@ class TransactionsIT {
                 thread.setContextClassLoader(before);
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kafka-clients-3"})
+    @Tag("soak")
+    void olderClientsCommitAbortCopyAndFenceInVersion3(String jar) throws Exception {
+        olderClientsCommitAbortCopyAndFence(jar);
     }
 
     @Test
