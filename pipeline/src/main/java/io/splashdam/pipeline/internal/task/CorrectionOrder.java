@@ -17,11 +17,6 @@ final class CorrectionOrder {
 
     private final Map<TopicPartition, Long> afterCorrections = new HashMap<>();
 
-    void clear() {
-        correctionEnds.clear();
-        afterCorrections.clear();
-    }
-
     /** Notes that a partition has unread corrections before an offset. Called before {@link #onAssigned}. */
     void add(TopicPartition partition, long end) {
         correctionEnds.put(partition, end);
