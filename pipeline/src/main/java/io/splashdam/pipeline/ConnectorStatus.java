@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param rejected the number of bad records that were skipped or written to the dead letter topic since the start
  * @param retries the number of retries after temporary failures since the start
  * @param missed the number of input offsets that were skipped since the start, because retention or a tool had deleted them
- * @param rowConflict describes the first row since the start that a sink has got from two partitions with different values,
- *     so that its table can be stale; null if there is none
+ * @param rowConflict describes a row of a sink whose newest records have the same time, but different partitions and values,
+ *     so that the row can be stale; null if there is none
  * @param error the reason why the connector is retrying, has failed, or has been paused by a failure; null otherwise
  */
 public record ConnectorStatus(

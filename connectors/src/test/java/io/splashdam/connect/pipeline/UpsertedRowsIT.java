@@ -1,13 +1,11 @@
 package io.splashdam.connect.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.jdbc.Database;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
-import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.internal.reset.SavedStateFixture;
@@ -40,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A table that a sink writes by replacing rows is right, or the run says that it may not be. */
+/** A table that a sink writes by replacing rows is right with any number of partitions. */
 class UpsertedRowsIT extends SavedStateFixture {
     /** The price of an event is also its timestamp. */
     record Event(String item, long price) {}
@@ -56,46 +54,49 @@ class UpsertedRowsIT extends SavedStateFixture {
             .toList();
 
     @Test
-    void rowsFromTwoPartitionsFailTheRunUntilTheRemedyIsApplied() throws Exception {
+    void rowsFromSeveralPartitionsGetTheirNewestRecordAlsoInARecalculation() throws Exception {
         writeEvents(4, EVENTS);
 
-        assertThatThrownBy(() -> runBounded(prices(events -> events)))
-                .isInstanceOfSatisfying(
-                        PipelineException.class,
-                        failure -> assertThat(failure.reason()).isEqualTo(PipelineException.Reason.INCOMPLETE))
-                .hasMessageContainingAll(
-                        "out-sink: ",
-                        "row item=item",
-                        "table prices",
-                        "out-",
-                        "selectKey(…).repartition()",
-                        "recalculate()");
-
-        runBounded(prices(UpsertedRowsIT::byItem).recalculateOnChange());
+        runBounded(prices(events -> events));
         assertThat(rows("item, price from prices")).containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS));
+
+        runBounded(prices(events -> events.filter((id, event) -> event.price() <= 100))
+                .recalculateOnChange());
+        assertThat(rows("item, price from prices"))
+                .containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS.subList(0, 100)));
     }
 
     /** The records of a row reach one partition, but from several tasks. */
-    @Test
-    void aNewKeyWithoutARepartitioningFailsTheRunToo() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewKeyNeedsNoRepartitioning(boolean isByRecordKey) throws Exception {
         writeEvents(4, EVENTS);
+        JdbcSink sink = isByRecordKey
+                ? table("prices").upsertingByRecordKey("item")
+                : table("prices").upserting("item");
 
-        assertThatThrownBy(() -> runBounded(prices(events -> events.selectKey((id, event) -> event.item()))))
-                .hasMessageContainingAll("row item=item", "selectKey(…).repartition()");
+        runBounded(events(events -> events.selectKey((id, event) -> event.item()))
+                .sink("out", sink.creatingTable()));
+
+        assertThat(rows("item, price from prices")).containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS));
     }
 
     @Test
-    void thePrimaryKeyOfAnExistingTableIsCheckedToo() throws Exception {
+    void thePrimaryKeyOfAnExistingTableNamesTheRowToo() throws Exception {
         execute("create table prices (item text primary key, price integer)");
         writeEvents(4, EVENTS);
 
-        assertThatThrownBy(() -> runBounded(events(events -> events).sink("out", table("prices"))))
-                .hasMessageContaining("row item=item");
+        runBounded(events(events -> events).sink("out", table("prices")));
+
+        assertThat(rows("item, price from prices")).containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS));
     }
 
     @Test
     void fieldsThatTheSinkDoesNotWriteMayDiffer() throws Exception {
-        writeEvents(4, EVENTS);
+        broker.client().createTopic("events", 4, Map.of());
+        try (var writer = TopicWriter.of(broker, "events", TEXT, TEXT)) {
+            EVENTS.forEach(event -> writer.write("id" + event.price(), json(event), 1));
+        }
         JdbcSink items = JdbcSink.into(Database.at(url()), "items", List.of("item"));
 
         runBounded(events(events -> events).sink("out", items.upserting("item").creatingTable()));
@@ -104,7 +105,7 @@ class UpsertedRowsIT extends SavedStateFixture {
     }
 
     @Test
-    void onePartitionGivesTheRowsOfTheRemedy() throws Exception {
+    void onePartitionGivesTheSameRows() throws Exception {
         writeEvents(1, EVENTS);
 
         runBounded(prices(UpsertedRowsIT::byItem));
@@ -292,10 +293,13 @@ class UpsertedRowsIT extends SavedStateFixture {
         broker.client().createTopic("events", partitions, Map.of());
         try (var writer = TopicWriter.of(broker, "events", TEXT, TEXT)) {
             for (Event event : events) {
-                String json = "{\"item\":\"%s\",\"price\":%d}".formatted(event.item(), event.price());
-                writer.write("id" + event.price(), json, event.price());
+                writer.write("id" + event.price(), json(event), event.price());
             }
         }
+    }
+
+    private static String json(Event event) {
+        return "{\"item\":\"%s\",\"price\":%d}".formatted(event.item(), event.price());
     }
 
     private static List<String> lastOfEachItem(List<Event> events) {

@@ -41,7 +41,7 @@ class StaleRowsIT {
     }
 
     @Test
-    void aRowFromTwoPartitionsIsAFindingOfASinkThatKeepsRunning() throws Exception {
+    void aRowWithEqualTimesInTwoPartitionsIsAFindingOfASinkThatKeepsRunning() throws Exception {
         try (Splashdam splashdam = Splashdam.inMemory();
                 var connectors = new ConnectRunner("shop", Embedded.on(splashdam))) {
             Api api = new Api(splashdam.console(0));

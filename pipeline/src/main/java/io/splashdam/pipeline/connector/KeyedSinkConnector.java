@@ -7,6 +7,8 @@ import java.util.Optional;
 /**
  * Describes a target in which each record replaces or deletes a row, so that writing a record again does no harm. Immutable.
  *
+ * <p>If records of several partitions write a row, the sink does not get those that are older than the row.
+ *
  * <p>Only such a sink receives the corrections after a rollback. If the log was restored from a backup,
  * {@link Sink#write} is called without records to set the positions back.
  */

@@ -27,7 +27,7 @@
  *   <tr><td>{@link ReplacingSinkConnector}</td><td>a recalculation may replace the target</td><td>before {@code open}</td></tr>
  *   <tr><td>{@link RewindableSinkConnector}</td><td>appended records can be removed</td><td>before the first {@code write}</td></tr>
  *   <tr><td>{@link BufferingSink}</td><td>readers see the records later</td><td>after each {@code write}, and while there is none</td></tr>
- *   <tr><td>{@link RowSink}</td><td>fields of the value name the row</td><td>after each {@code write}</td></tr>
+ *   <tr><td>{@link RowSink}</td><td>a record changes only the fields that it has</td><td>before each {@code write}</td></tr>
  *   <tr><td>{@link ScratchTarget.Factory}</td><td>a benchmark needs a temporary target</td><td>by {@code perf}</td></tr>
  * </table>
  */

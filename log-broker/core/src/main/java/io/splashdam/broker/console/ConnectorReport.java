@@ -11,7 +11,7 @@ import java.util.Locale;
  * @param topics what a source writes or a sink reads
  * @param group the group with the offsets of a sink, or empty
  * @param missed the offsets of its input that were deleted before it read them
- * @param rowConflict describes a row that a sink has got from two partitions with different values, or is empty
+ * @param rowConflict describes a row that a sink has got from two partitions with the same time and different values, or is empty
  * @param position how far a source is, for people
  * @param error the latest failure while it retries or after it has failed, or empty
  */

@@ -206,7 +206,9 @@ public final class PartGraph {
             keys.addAll(application.outline().writersOf(topic, true));
             values.addAll(application.outline().writersOf(topic, false));
         }
-        return new TopicWriters(keys, values, !textSourcesOf(topic).isEmpty());
+        boolean hasUnorderedKeys =
+                applications().stream().anyMatch(each -> each.outline().writesNewKeys(topic));
+        return new TopicWriters(keys, values, !textSourcesOf(topic).isEmpty(), hasUnorderedKeys);
     }
 
     /** Returns the sources that write a topic with keys that are text. */

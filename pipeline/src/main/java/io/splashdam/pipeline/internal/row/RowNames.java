@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a rollback which row a record writes (ADR 171). Not part of the public API. Immutable. */
+/** Tells a rollback and a sink which row a record writes (ADR 171). Not part of the public API. Immutable. */
 public final class RowNames {
     private final RecordKey keys;
 
@@ -20,6 +20,17 @@ public final class RowNames {
             return Arrays.stream(value == null ? keys.read(withoutQuotes(key)) : keys.readValue(value))
                     .map(part -> String.valueOf(part).replace("'", "''"))
                     .collect(Collectors.joining("', '", "('", "')"));
+        } catch (BadRowException e) {
+            return null;
+        }
+    }
+
+    /** Returns the text of each key column, or null if the record names no row, or leaves a key column to the database. */
+    public @Nullable List<String> parts(byte @Nullable [] key, byte @Nullable [] value) {
+        try {
+            List<@Nullable Object> parts =
+                    Arrays.asList(value == null ? keys.read(withoutQuotes(key)) : keys.readValue(value));
+            return parts.contains(null) ? null : parts.stream().map(String::valueOf).toList();
         } catch (BadRowException e) {
             return null;
         }

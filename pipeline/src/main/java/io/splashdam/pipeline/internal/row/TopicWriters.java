@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keys the format of each node of a topology that writes the topic. The same applies to {@code values}
  * @param hasTextSource true if a source writes the topic with keys that are text
+ * @param hasUnorderedKeys true if several tasks can write the same key, because a topology changes keys without a repartitioning
  */
-public record TopicWriters(List<SerdeFormat> keys, List<SerdeFormat> values, boolean hasTextSource) {
+public record TopicWriters(List<SerdeFormat> keys, List<SerdeFormat> values, boolean hasTextSource, boolean hasUnorderedKeys) {
     /** Describes a topic that only other programs write. */
-    public static final TopicWriters NONE = new TopicWriters(List.of(), List.of(), false);
+    public static final TopicWriters NONE = new TopicWriters(List.of(), List.of(), false, false);
 
     /** Returns the conversion of the keys. A declared class takes precedence over the writers. */
     public KeyTypes keyTypes(@Nullable Class<?> declared) {

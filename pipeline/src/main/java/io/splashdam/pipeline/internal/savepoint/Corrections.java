@@ -32,17 +32,28 @@ final class Corrections {
     private final boolean isOfRows;
     private final @Nullable RowNames rows;
     private final boolean isDryRun;
+    private final boolean hasUnorderedKeys;
+    private final PositionHeader.Writers writers = new PositionHeader.Writers();
     private final List<String> kept = new ArrayList<>();
     private final Map<ByteBuffer, Change> batch = new HashMap<>();
     private long batchBytes;
     private long keptCount;
 
-    /** @param saved the index of the last saved record with the key, or -1 */
+    /** @param saved the saved record to which the key or row returns, or null */
     @SuppressWarnings("ArrayRecordComponent")
-    private record Change(int partition, long timestampMs, byte @Nullable [] key, Header mark, long saved) {}
+    private record Change(int partition, long timestampMs, byte @Nullable [] key, Header mark, @Nullable Saved saved) {}
+
+    /**
+     * @param index the place in the archive
+     * @param timeMs the time of the row after this record
+     * @param writer the task that has written the record, if several tasks can write its key
+     */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Saved(long index, long timeMs, byte @Nullable [] key, long writer) {}
 
     /** @param isOfRows true to correct the rows of the sinks, and false for the keys of a compacted topic */
-    Corrections(Copier copier, String topic, Manifest.Output output, boolean isOfRows, boolean isDryRun) {
+    Corrections(Copier copier, String topic, Manifest.Output output, boolean isOfRows, boolean isDryRun, boolean hasUnorderedKeys) {
+        this.hasUnorderedKeys = hasUnorderedKeys;
         this.copier = copier;
         this.topic = topic;
         this.output = output;
@@ -94,7 +105,7 @@ final class Corrections {
         byte[] value = isOfRows ? valueOf(row) : null;
         // A value with a schema begins with a zero. The sinks decode no headers.
         Header mark = Withdrawal.header(value != null && value.length > 0 && value[0] != 0 ? value : null);
-        if (key != null && batch.put(key, new Change(partition, row.timestampMs(), row.keyBytes(), mark, -1)) == null) {
+        if (key != null && batch.put(key, new Change(partition, row.timestampMs(), row.keyBytes(), mark, null)) == null) {
             batchBytes += BYTES_PER_KEY + 2L * key.remaining() + (value == null ? 0 : value.length);
         }
         if (batchBytes > MAX_BATCH_BYTES) {
@@ -109,13 +120,13 @@ final class Corrections {
                         content,
                         (partition, index, row) -> batch.computeIfPresent(
                                 keyOf(row),
-                                (key, old) -> new Change(old.partition, old.timestampMs, old.key, old.mark, index)));
+                                (key, old) -> new Change(old.partition, old.timestampMs, old.key, old.mark, winner(old.saved, partition, index, row))));
         if (output.hasExpired()) {
             // A key without a saved record may have an older row, which must not be deleted.
             batch.entrySet().stream()
-                    .filter(each -> each.getValue().saved < 0)
+                    .filter(each -> each.getValue().saved == null)
                     .forEach(each -> keep(new String(each.getKey().array(), StandardCharsets.UTF_8)));
-            batch.values().removeIf(change -> change.saved < 0);
+            batch.values().removeIf(change -> change.saved == null);
         }
         if (!isDryRun) {
             append();
@@ -124,11 +135,24 @@ final class Corrections {
         batchBytes = 0;
     }
 
+    /** Chooses as a sink does: the newer record wins, but the records of one key keep their order (ADR 257). */
+    private Saved winner(@Nullable Saved earlier, int partition, long index, Row row) {
+        byte[] key = row.keyBytes();
+        long writer = hasUnorderedKeys ? writers.of(row.headers(), partition) : PositionHeader.NO_WRITER;
+        // The tombstone of an earlier rollback has the time of an undone record.
+        long timeMs = Withdrawal.isMarked(row.headers()) ? Long.MIN_VALUE : row.timestampMs();
+        if (earlier == null || !isOfRows || output.ends().size() == 1 || timeMs >= earlier.timeMs) {
+            return new Saved(index, timeMs, key, writer);
+        }
+        boolean haveOrder = key != null && Arrays.equals(key, earlier.key) && writer == earlier.writer;
+        return haveOrder ? new Saved(index, earlier.timeMs, key, writer) : earlier;
+    }
+
     private void append() {
         try (Appender appender = new Appender(copier.cluster(), topic)) {
             Row deletion = Row.reusable();
             batch.forEach((key, change) -> {
-                if (change.saved < 0) {
+                if (change.saved == null) {
                     appender.accept(
                             change.partition,
                             0,
@@ -137,12 +161,13 @@ final class Corrections {
             });
             copier.archive().read(content, (partition, index, row) -> {
                 Change change = batch.get(keyOf(row));
-                if (change != null && change.saved == index) {
+                if (change != null && change.saved != null && change.saved.index == index) {
                     boolean isSameKey = Arrays.equals(change.key, row.keyBytes());
-                    appender.accept(
-                            isSameKey ? change.partition : partition,
-                            0,
-                            row.withHeaders(PositionHeader.remove(row.headers())));
+                    List<Header> headers = new ArrayList<>(PositionHeader.remove(row.headers()));
+                    if (isOfRows && (output.ends().size() > 1 || rows != null)) {
+                        headers.add(Withdrawal.restoredHeader());
+                    }
+                    appender.accept(isSameKey ? change.partition : partition, 0, row.withHeaders(headers));
                 }
             });
             appender.finish();

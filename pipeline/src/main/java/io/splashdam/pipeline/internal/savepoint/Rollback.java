@@ -316,7 +316,8 @@ final class Rollback {
     }
 
     private String correct(String topic, Manifest.Output output, boolean isOfRows, boolean isDryRun) {
-        return new Corrections(copier, topic, output, isOfRows, isDryRun).write(isSameTopic(topic), manifest.timeMs());
+        boolean hasUnorderedKeys = graph.formatsOf(topic).hasUnorderedKeys();
+        return new Corrections(copier, topic, output, isOfRows, isDryRun, hasUnorderedKeys).write(isSameTopic(topic), manifest.timeMs());
     }
 
     private void change() {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Copies the state and the offsets of stopped applications to a directory (ADR 159). Changes nothing in the log. */
@@ -121,7 +122,7 @@ final class Savepoint {
             if (StoredApplication.hasInternalName(id, topic)) {
                 Manifest.RecordFile records = inputs.contains(topic)
                         ? saveUnread(topic, cluster.ends(topic))
-                        : saveAll("save state", topic, cluster.ends(topic));
+                        : saveAll("save state", topic, cluster.ends(topic), (partition, offset) -> false);
                 saved.topics().put(topic, new Manifest.Internal(cluster.describe(topic), records));
             }
         }
@@ -131,22 +132,30 @@ final class Savepoint {
     private void saveOutput(String topic, @Nullable List<String> keyFields, Withdrawal withdrawal) {
         List<Long> ends = cluster.ends(topic);
         manifest.topicIds().put(topic, cluster.logClient().topicId(topic));
+        List<List<Withdrawal.Return>> returns = withdrawal.returns(cluster.logClient().topicId(topic), ends.size());
+        // An undone result may be newer than its correction, and must not become the saved value of its row.
+        BiPredicate<Integer, Long> isUndone = (partition, offset) -> keyFields != null && ends.size() > 1
+                && returns.get(partition).stream().anyMatch(each -> offset >= each.from() && offset < each.undoneEnd());
         manifest.outputs()
                 .put(
                         topic,
                         new Manifest.Output(
                                 ends,
                                 keyFields != null || cluster.isCompacted(topic)
-                                        ? saveAll("save output", topic, ends)
+                                        ? saveAll("save output", topic, ends, isUndone)
                                         : null,
                                 manifest.offsetsIn(topic).findAny().isPresent() ? saveUnread(topic, ends) : null,
                                 keyFields,
                                 cluster.hasExpired(topic, new InputTopic(cluster, graph.id(), topic).historyStart()),
-                                withdrawal.returns(cluster.logClient().topicId(topic), ends.size())));
+                                returns));
     }
 
-    private Manifest.RecordFile saveAll(String action, String topic, List<Long> ends) {
-        Manifest.RecordFile written = copier.archive().write(file -> copier.read(topic, any -> 0, ends, file));
+    private Manifest.RecordFile saveAll(String action, String topic, List<Long> ends, BiPredicate<Integer, Long> isLeftOut) {
+        Manifest.RecordFile written = copier.archive().write(file -> copier.read(topic, any -> 0, ends, (partition, offset, row) -> {
+            if (!isLeftOut.test(partition, offset)) {
+                file.accept(partition, offset, row);
+            }
+        }));
         report.step(action, topic, written.records() + " records");
         return written;
     }

@@ -44,6 +44,7 @@ public final class SinkDecoder {
     private static final int MAX_CACHED_TYPES = 1000;
 
     private final Decoding decoding;
+    private final Map<String, TopicWriters> writers;
     private final Function<String, Classes> findClasses;
     private final Map<String, Classes> classesByTopic = new HashMap<>();
     private final Map<String, ?> registrySettings;
@@ -59,17 +60,20 @@ public final class SinkDecoder {
             Map<String, TopicWriters> writers,
             Map<String, ?> registrySettings) {
         this.decoding = connector.decoding();
+        this.writers = writers;
         this.findClasses = topic -> new Classes(
                 writers.getOrDefault(topic, TopicWriters.NONE).keyTypes(settings.keyClass()),
                 writers.getOrDefault(topic, TopicWriters.NONE).valueTypes(settings.valueClass()));
         this.registrySettings = registrySettings;
     }
 
-    /**
-     * Calls {@link Sink#write}, and returns the decoded records. The rejected records are the original ones, so that dead
-     * letters keep their bytes.
-     */
-    List<SinkRecord> write(Sink sink, List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
+    /** Returns {@link TopicWriters#hasUnorderedKeys}. */
+    boolean hasUnorderedKeys(String topic) {
+        return writers.getOrDefault(topic, TopicWriters.NONE).hasUnorderedKeys();
+    }
+
+    /** Calls {@link Sink#write}. The rejected records are the original ones, so that dead letters keep their bytes. */
+    void write(Sink sink, List<SinkRecord> records, Map<TopicPartition, Long> nextOffsets)
             throws IOException, RejectedRecords {
         Map<SinkRecord, String> reasons = new IdentityHashMap<>();
         List<SinkRecord> decoded = new ArrayList<>(records.size());
@@ -87,7 +91,6 @@ public final class SinkDecoder {
         }
         try {
             sink.write(decoded, nextOffsets);
-            return decoded;
         } catch (RejectedRecords e) {
             for (int i = 0; i < records.size(); i++) {
                 if (e.reasons().containsKey(decoded.get(i))) {
@@ -95,6 +98,27 @@ public final class SinkDecoder {
                 }
             }
             throw new RejectedRecords(reasons);
+        }
+    }
+
+    /** Returns null for a record that {@link #write} rejects. */
+    @Nullable
+    SinkRecord decodeIfValid(SinkRecord record) throws IOException {
+        try {
+            return decode(record);
+        } catch (SerializationException | BadRowException e) {
+            return null;
+        }
+    }
+
+    /** Returns the key of a record as a text or as JSON, or null if it has no valid key. */
+    byte @Nullable [] keyOf(SinkRecord record) throws IOException {
+        byte[] key = record.key();
+        KeyTypes types = classesByTopic.computeIfAbsent(record.partition().topic(), findClasses).keys();
+        try {
+            return key == null ? null : key(key, types).bytes();
+        } catch (SerializationException | BadRowException e) {
+            return null;
         }
     }
 

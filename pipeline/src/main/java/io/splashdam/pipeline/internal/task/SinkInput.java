@@ -8,6 +8,7 @@ import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.metrics.InputLags;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class SinkInput {
     private final ConnectorTask task;
     private final PipelineRecords pipelineRecords;
     private final InputLags lags;
+    private final Map<TopicPartition, Long> starts = new HashMap<>();
     private Map<TopicPartition, OffsetRanges> skipped = Map.of();
     private boolean upserts;
 
@@ -79,8 +81,24 @@ final class SinkInput {
             }
         }
         corrections.onAssigned(partition, start);
+        starts.put(partition, start);
         source.assign(partition, start);
         lags.advance(partition, start, InputLags.UNKNOWN_TIME);
+    }
+
+    /** Returns the offsets at which the partitions have been assigned. */
+    Map<TopicPartition, Long> starts() {
+        return Map.copyOf(starts);
+    }
+
+    /** Returns true if a rollback has withdrawn further offsets since the sink was opened. Reads from the log. */
+    boolean hasNewRollback() {
+        forgetWithdrawal();
+        return !withdrawal().skipped(partitions, topicIds, upserts).equals(skipped);
+    }
+
+    boolean isStopping() {
+        return !task.shouldRun();
     }
 
     void missedUnlessSkipped(TopicPartition partition, long from, long end) {

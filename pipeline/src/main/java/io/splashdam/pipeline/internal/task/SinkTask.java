@@ -47,7 +47,7 @@ public final class SinkTask extends ConnectorTask {
     private final SinkTopics sinkTopics;
     private final PipelineRecords pipelineRecords;
     private final SinkDecoder decoder;
-    private final RowOrderCheck rowOrder;
+    private final RowTies ties;
     private final InputLags lags = new InputLags();
     private final PendingRecords pending;
     private final WriteSchedule schedule;
@@ -56,6 +56,7 @@ public final class SinkTask extends ConnectorTask {
     private @Nullable OutputTransaction transaction;
     private volatile @Nullable SinkInput input;
     private @Nullable SinkJob job;
+    private @Nullable NewestRows rows;
 
     public SinkTask(
             String applicationId,
@@ -75,7 +76,7 @@ public final class SinkTask extends ConnectorTask {
         this.logClient = logClient;
         this.sinkTopics = new SinkTopics(name, this.topics, logClient, clock);
         this.pipelineRecords = new PipelineRecords(logClient, applicationId);
-        this.rowOrder = new RowOrderCheck(name, system, () -> new Withdrawal(pipelineRecords));
+        this.ties = new RowTies(system);
         this.decoder = decoder;
         this.pending = new PendingRecords(settings.commitBytes(false));
         this.schedule = new WriteSchedule(settings, pending, clock);
@@ -91,7 +92,7 @@ public final class SinkTask extends ConnectorTask {
     @Override
     @Nullable
     String rowConflict() {
-        return rowOrder.finding();
+        return ties.finding();
     }
 
     @Override
@@ -147,7 +148,6 @@ public final class SinkTask extends ConnectorTask {
         opened.open();
         SinkInput from = new SinkInput(this, sinkTopics, logClient, pipelineRecords, lags);
         input = from;
-        rowOrder.onOpen(from.partitions.size(), from.topicIds);
         var offsets = new GroupOffsets(group, topics, logClient, opened, pipelineRecords.topic());
         var progress = new SinkProgress(group, offsets, logClient);
         SinkJob begun = due != null
@@ -155,6 +155,7 @@ public final class SinkTask extends ConnectorTask {
                 : new SinkContinuation(this, connector, from, offsets, progress);
         job = begun;
         begun.begin();
+        rows = new NewestRows(connector, from, begun, decoder, ties);
     }
 
     @Override
@@ -232,7 +233,6 @@ public final class SinkTask extends ConnectorTask {
 
     private void flush() throws IOException {
         SinkJob current = open(job);
-        Sink to = current.sink();
         OutputTransaction commit = open(transaction);
         List<SinkRecord> left = pending.records();
         Map<TopicPartition, Long> next = pending.nextOffsets();
@@ -242,7 +242,7 @@ public final class SinkTask extends ConnectorTask {
         while (!isWritten) {
             try {
                 rejections.expectNoneSkipped(left);
-                rowOrder.onWritten(to, left, decoder.write(to, left, next), pending::allHeaders);
+                open(rows).write(left, next, pending::allHeaders);
                 isWritten = true;
             } catch (RejectedRecords e) {
                 rejected.add(rejections.reject(e, commit, left, open(input).topicIds, current.isIdempotent()));
@@ -297,11 +297,14 @@ public final class SinkTask extends ConnectorTask {
         Sink openSink = job == null ? null : job.sink();
         SinkInput from = input;
         RecordSource openSource = from == null ? null : from.source;
+        NewestRows openRows = rows;
+        rows = null;
         transaction = null;
         job = null;
         input = null;
         completion.setBuffered(Map.of());
-        try (OutputTransaction closing = openTransaction;
+        try (NewestRows lastClosing = openRows;
+ OutputTransaction closing = openTransaction;
                 RecordSource alsoClosing = openSource;
                 Sink thirdClosing = openSink) {
             if (closing != null) {

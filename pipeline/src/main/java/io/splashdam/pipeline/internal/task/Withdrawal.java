@@ -7,6 +7,7 @@ import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.MovedOffsets;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Withdrawal {
     private static final String HEADER = "splashdam.withdrawn";
+
+    private static final String RESTORED = "restored";
 
     /** Named {@code TOPIC_ID/PARTITION}. */
     private static final RecordType<Returns> TYPE = RecordType.of("returns", Returns.class);
@@ -99,9 +102,23 @@ public final class Withdrawal {
         return find(headers).map(Header::value).orElse(null);
     }
 
+    /** Marks the saved record with which a rollback corrects a row. Functions and sinks do not see this header. */
+    public static Header restoredHeader() {
+        return LineHeader.ofMark(RESTORED);
+    }
+
+    static boolean isRestored(List<Header> headers) {
+        return RESTORED.equals(LineHeader.markOf(headers));
+    }
+
+    /** Returns true if headers are those of a rollback's tombstone. */
+    public static boolean isMarked(List<Header> headers) {
+        return find(headers).isPresent();
+    }
+
     /** Returns true for a tombstone with a {@link #header}. */
     static boolean isMarked(SinkRecord record) {
-        return record.value() == null && find(record.headers()).isPresent();
+        return record.value() == null && isMarked(record.headers());
     }
 
     private static Optional<Header> find(List<Header> headers) {

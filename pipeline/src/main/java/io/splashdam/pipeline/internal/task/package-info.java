@@ -3,7 +3,7 @@
  *
  * <pre>
  *   SourceTask: open at the offsets of SourceOffsets ─► poll ─► records + offsets + dead letters ─ one OutputTransaction ─► topics
- *   SinkTask:   open, get the sink's positions ─► read the topics ─► Sink.write ─► commit the group's offsets
+ *   SinkTask:   open, get the sink's positions ─► read the topics ─► NewestRows ─► Sink.write ─► commit the group's offsets
  *        temporary failure: close all, wait (Backoff), open again │ other failure: FAILED, until restart
  * </pre>
  *

@@ -90,7 +90,7 @@ class TopicWritersTest {
     void theDigitsThatASourceWritesAreNotReadAsTheBytesOfANumber() throws Exception {
         byte[] digits = "12345678".getBytes(UTF_8);
 
-        RowTypes.Typed key = new TopicWriters(List.of(), List.of(), true)
+        RowTypes.Typed key = new TopicWriters(List.of(), List.of(), true, false)
                 .keyTypes(Long.class)
                 .convert(digits);
 

@@ -251,6 +251,22 @@ public final class TopologyOutline {
                 .toList();
     }
 
+    /** Returns true if an output may get keys that have changed since the last repartitioning, so that several tasks write one key. */
+    public boolean writesNewKeys(String topic) {
+        Map<String, TopologyNode> byName = nodes().collect(Collectors.toMap(TopologyNode::name, node -> node));
+        Set<String> seen = new HashSet<>();
+        return outputSinks().anyMatch(sink -> sink.topic().equals(topic) && mayHaveNewKeys(sink, byName, seen));
+    }
+
+    private static boolean mayHaveNewKeys(TopologyNode node, Map<String, TopologyNode> byName, Set<String> seen) {
+        return Stream.of(OperatorKind.SELECT_KEY, OperatorKind.MAP, OperatorKind.FLAT_MAP, OperatorKind.PROCESSOR)
+                        .anyMatch(kind -> kind.is(node))
+                || node.parents().stream()
+                        .filter(seen::add)
+                        .flatMap(name -> Stream.ofNullable(byName.get(name)))
+                        .anyMatch(parent -> mayHaveNewKeys(parent, byName, seen));
+    }
+
     /** Returns the format of each node that reads the values of an input. */
     public List<SerdeFormat> valueReadersOf(String topic) {
         return Stream.concat(sources(), globalSources())

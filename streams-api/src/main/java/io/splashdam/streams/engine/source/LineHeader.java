@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.splashdam.streams.engine.order.PositionHeader;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,9 @@ public final class LineHeader {
 
     private static final char MARK_END = '/';
 
+    /** Matches a mark with the six characters of a source's id and a number, or else a file and its line. */
+    private static final Pattern PLACE = Pattern.compile("([\\w-]{6})([0-9a-z]{1,12})/.*|(.*):r?(\\d{1,18})[?*]*");
+
     private LineHeader() {}
 
     /** Returns the name of a file after a mark, for the other methods. A mark consists of ASCII and has no slash. */
@@ -55,6 +60,22 @@ public final class LineHeader {
             }
         }
         return null;
+    }
+
+    /** Says where a record is among those of a source or a file. A later record has a greater number. */
+    public record Place(String source, long number) {}
+
+    /** Returns the id and the number in the mark of a record, or else its file and line, or else null. */
+    public static @Nullable Place placeOf(List<Header> headers) {
+        Header header = findAny(headers);
+        byte[] value = header == null ? null : header.value();
+        Matcher parts = PLACE.matcher(value == null ? "" : new String(value, UTF_8));
+        if (!parts.matches()) {
+            return null;
+        }
+        return parts.group(1) != null
+                ? new Place(parts.group(1), Long.parseLong(parts.group(2), MarkedLines.RADIX))
+                : new Place(parts.group(3), Long.parseLong(parts.group(4)));
     }
 
     /** Writes the headers of the later rows of a file without creating texts. Owned by one thread. */

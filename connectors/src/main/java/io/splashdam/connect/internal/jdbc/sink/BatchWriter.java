@@ -59,7 +59,7 @@ final class BatchWriter {
     }
 
     Optional<RowFields> rowFields() {
-        return table == null ? Optional.empty() : table.rowFields();
+        return table == null ? sink.rowFields(sink.keyColumns()) : table.rowFields();
     }
 
     /** Implements {@link Sink#write}. Records without a value need no table. */

@@ -1,7 +1,9 @@
 package io.splashdam.connect.internal.jdbc.sink;
 
 import io.splashdam.connect.internal.jdbc.sql.DatabaseClient;
+import io.splashdam.pipeline.connector.RowSink.RowFields;
 import java.util.List;
+import java.util.Optional;
 
 /** Holds the settings of {@code JdbcSink}, which documents them. */
 public record JdbcSinkOptions(
@@ -14,6 +16,11 @@ public record JdbcSinkOptions(
         boolean createsTable,
         boolean addsColumns,
         boolean ownsTable) {
+    /** Returns the fields of the rows of a table with these key columns, or nothing if there are none. */
+    Optional<RowFields> rowFields(List<String> key) {
+        return key.isEmpty() ? Optional.empty() : Optional.of(new RowFields(usesRecordKey ? List.of() : key, columns));
+    }
+
     JdbcSinkOptions withTable(String other) {
         return withTarget(database, other, offsetTable);
     }

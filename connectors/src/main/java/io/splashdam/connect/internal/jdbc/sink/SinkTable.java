@@ -135,9 +135,7 @@ public final class SinkTable {
 
     /** Implements {@link RowSink#rowFields}. */
     Optional<RowFields> rowFields() {
-        return sink.usesRecordKey() || layout.keys().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new RowFields(keyFields(), layout.fields()));
+        return sink.rowFields(keyFields());
     }
 
     List<RowChange> changes(List<SinkRecord> records) throws RejectedRecords {
