@@ -80,6 +80,7 @@ public final class PipelineInstance implements AutoCloseable {
     private final PausedParts paused;
 
     private final TopicExpiry expiry;
+    private final ChangedKeyTexts changedKeys;
 
     private final Plugins plugins = new Plugins(this);
 
@@ -110,9 +111,10 @@ public final class PipelineInstance implements AutoCloseable {
                 .orElse(connection);
         Map<String, String> clientSettings = definition.clientSettings();
         this.logClient = shared.withSettings(clientSettings);
+        this.changedKeys = new ChangedKeyTexts(logClient);
         this.apps = ManagedApplication.connect(
                 parts.applications().stream()
-                        .map(each -> new KafkaStreams(each.definition(), each.config(), limit.applyTo(shared)))
+                        .map(each -> new KafkaStreams(each.definition(), changedKeys.configOf(each, parts), limit.applyTo(shared)))
                         .toList(),
                 signals::onChange);
         Map<String, ?> registry = apps.size() == 1 && !clientSettings.containsKey(RegistryClient.URL)
@@ -478,6 +480,7 @@ public final class PipelineInstance implements AutoCloseable {
             apps.forEach(app -> app.streams().close(Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime()))));
         } finally {
             connectors.close();
+            changedKeys.close();
             // A log client opens its connections again if it is used after its application has closed it.
             apps.forEach(app -> app.logClient().close());
             logClient.close();

@@ -44,6 +44,9 @@ public interface OperatorContext {
     /** Returns the partition that the task processes. */
     int partition();
 
+    /** Returns true if this task is known to get all records that have been repartitioned for its sub-topology. */
+    boolean getsAllKeys();
+
     /** Returns the output to the downstream operators. */
     Output output();
 

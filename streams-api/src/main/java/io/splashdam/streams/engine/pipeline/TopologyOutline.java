@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.changes.Announcements;
 import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.dsl.Graph;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.operator.ChangedKeys;
 import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.plan.TaskLimit;
 import io.splashdam.streams.engine.plan.order.Upstream;
@@ -22,13 +23,16 @@ import io.splashdam.streams.engine.topology.CallSite;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.topology.Copartition;
 import io.splashdam.streams.engine.topology.OperatorKind;
+import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Repartition;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +40,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -259,12 +264,66 @@ public final class TopologyOutline {
     }
 
     private static boolean mayHaveNewKeys(TopologyNode node, Map<String, TopologyNode> byName, Set<String> seen) {
-        return Stream.of(OperatorKind.SELECT_KEY, OperatorKind.MAP, OperatorKind.FLAT_MAP, OperatorKind.PROCESSOR)
-                        .anyMatch(kind -> kind.is(node))
+        return changesKeys(node)
                 || node.parents().stream()
                         .filter(seen::add)
                         .flatMap(name -> Stream.ofNullable(byName.get(name)))
                         .anyMatch(parent -> mayHaveNewKeys(parent, byName, seen));
+    }
+
+    private static boolean changesKeys(TopologyNode node) {
+        return Stream.of(OperatorKind.SELECT_KEY, OperatorKind.MAP, OperatorKind.FLAT_MAP, OperatorKind.PROCESSOR)
+                .anyMatch(kind -> kind.is(node));
+    }
+
+    /**
+     * Returns the settings with which joins find the rows whose keys a source has changed, as from {@code 1.0} to {@code 1}.
+     *
+     * @param isOfSource selects the topics that such a source writes
+     * @param isChanged tells whether a topic has a text only under its changed key
+     */
+    public StreamsConfig configWithChangedKeys(Predicate<String> isOfSource, BiPredicate<String, String> isChanged) {
+        Map<String, String> byStore = new HashMap<>();
+        Map<String, String> byNode = new HashMap<>();
+        for (SubTopology each : topology.subTopologies()) {
+            for (SourceNode source : each.sources()) {
+                source.topics().stream()
+                        .filter(isOfSource)
+                        .forEach(topic -> followKeys(each, source, topic, byNode, byStore));
+            }
+        }
+        for (SubTopology each : topology.globals()) {
+            each.sources().stream()
+                    .flatMap(source -> source.topics().stream())
+                    .filter(isOfSource)
+                    .forEach(topic -> each.stores().forEach(store -> byStore.put(store.name(), topic)));
+        }
+        boolean hasJoin = !topology.joinInputs().isEmpty()
+                || !topology.globals().isEmpty()
+                || nodes().anyMatch(OperatorKind.TABLE_JOIN::is);
+        return !hasJoin || (byStore.isEmpty() && byNode.isEmpty())
+                ? config
+                : config.with(ChangedKeys.SETTING, new ChangedKeys.Origins(byStore, byNode, isChanged));
+    }
+
+    /** Finds the nodes and the tables that get the keys of a topic unchanged. */
+    private static void followKeys(
+            SubTopology subTopology,
+            TopologyNode from,
+            String topic,
+            Map<String, String> byNode,
+            Map<String, String> byStore) {
+        for (TopologyNode child : subTopology.childrenOf(from.name())) {
+            if (child instanceof ProcessorNode node
+                    && !changesKeys(node)
+                    && byNode.putIfAbsent(node.name(), topic) == null) {
+                OperatorKind kind = node.operator().kind();
+                if (kind == OperatorKind.TABLE_SOURCE || kind == OperatorKind.DERIVED_TABLE || kind.isAggregation()) {
+                    node.stores().forEach(store -> byStore.putIfAbsent(store, topic));
+                }
+                followKeys(subTopology, node, topic, byNode, byStore);
+            }
+        }
     }
 
     /** Returns the format of each node that reads the values of an input. */

@@ -197,6 +197,13 @@ final class TaskContext {
         }
 
         @Override
+        public boolean getsAllKeys() {
+            return subTopology.sources().stream()
+                    .flatMap(source -> source.topics().stream())
+                    .anyMatch(topic -> environment.hashedPartitions().applyAsInt(topic) == 1);
+        }
+
+        @Override
         public @Nullable SharedStore sharedStore(String name) {
             return environment.shared().apply(name);
         }

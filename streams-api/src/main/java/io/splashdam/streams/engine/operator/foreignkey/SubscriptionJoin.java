@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator.foreignkey;
 import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
+import io.splashdam.streams.engine.operator.ChangedKeys;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.JoinMatches;
 import io.splashdam.streams.engine.operator.NextKeys;
@@ -24,6 +25,7 @@ public final class SubscriptionJoin implements Operator {
     private final OperatorMeter meter;
     private final JoinMatches matches;
     private final TableView.Lookup table;
+    private final ChangedKeys changedKeys;
     private final Codec<?> keySerde;
     private final Codec<?> foreignValueSerde;
     private final Codec<?> foreignKeySerde;
@@ -39,6 +41,7 @@ public final class SubscriptionJoin implements Operator {
         this.meter = context.meter();
         this.matches = JoinMatches.of(context, join.store());
         this.table = ForeignKeyJoin.open(table, context);
+        this.changedKeys = new ChangedKeys(context, table.stores());
         this.keySerde = join.leftKeyCodec(context);
         this.foreignValueSerde = join.foreignValueCodec(context);
     }
@@ -95,6 +98,7 @@ public final class SubscriptionJoin implements Operator {
         if (isFound) {
             matches.onMatch();
         } else {
+            changedKeys.expectUnchanged(foreignKey);
             matches.onMiss(true, foreignKey);
             meter.count(reasonOfMiss);
         }
@@ -102,6 +106,7 @@ public final class SubscriptionJoin implements Operator {
 
     @Override
     public void flush() {
+        changedKeys.forgetAnswers();
         matches.sampleTable(table::anyKey);
     }
 

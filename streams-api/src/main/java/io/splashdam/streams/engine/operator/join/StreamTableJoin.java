@@ -4,6 +4,7 @@ import io.splashdam.broker.console.StepReason;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
+import io.splashdam.streams.engine.operator.ChangedKeys;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.JoinMatches;
@@ -36,6 +37,10 @@ public final class StreamTableJoin implements Operator {
     private final TableView.Lookup table;
     private final @Nullable BiFunction<@Nullable Object, @Nullable Object, @Nullable Object> keyOf;
     private final EarlyRecords early;
+    private final ChangedKeys changedKeys;
+
+    /** False if other tasks have some rows of the table. */
+    private final boolean hasAllRows;
 
     /** Empty if the table has no versions, or if late records are joined with null as in Kafka Streams. */
     private final List<TableHistory> histories;
@@ -75,6 +80,8 @@ public final class StreamTableJoin implements Operator {
                 timed.stream().map(store -> JoinTimes.ofJoin(context, store)).toList();
         this.isVersioned =
                 stores.stream().anyMatch(store -> store.spec().shape().kind() == StoreShape.Kind.VERSIONED);
+        this.changedKeys = new ChangedKeys(context, table.readStores());
+        this.hasAllRows = keyOf != null || context.getsAllKeys();
         this.keyOf = keyOf;
         this.isLeft = isLeft;
         this.joiner = joiner;
@@ -114,11 +121,17 @@ public final class StreamTableJoin implements Operator {
         TableView.Found row =
                 key.isNull() ? TableView.Found.NOTHING : table.find(key, TableView.Version.AS_OF, in.timestampMs());
         Object other = row.value().get();
+        String otherForm = other == null ? changedKeys.otherForm(key) : null;
+        if (otherForm != null) {
+            row = findOtherForm(in, key, otherForm, row);
+            other = row.value().get();
+        }
         if (!times.isEmpty() && !key.isNull()) {
             if (!isVersioned) {
                 reportIfOlder(in, row);
             }
-            times.forEach(each -> each.onEvent(key, in.timestampMs(), other != null));
+            boolean isFound = other != null;
+            times.forEach(each -> each.onEvent(key, in.timestampMs(), isFound));
         }
         if (other == null && !key.isNull() && isBeforeHistory(in.timestampMs())) {
             drops.addBeforeHistory(in);
@@ -128,6 +141,18 @@ public final class StreamTableJoin implements Operator {
         } else {
             onMiss(in, key);
         }
+    }
+
+    /** Returns the row of the other form of a key, or else {@code missing}. */
+    private TableView.Found findOtherForm(Row in, Field key, String otherForm, TableView.Found missing) {
+        TableView.Found row = table.find(Field.of(otherForm), TableView.Version.AS_OF, in.timestampMs());
+        if (row.value().get() != null && changedKeys.isSameText(key, otherForm)) {
+            return row;
+        }
+        if (!hasAllRows) {
+            changedKeys.expectUnchanged(key);
+        }
+        return missing;
     }
 
     private void onMiss(Row in, Field key) {
@@ -164,6 +189,7 @@ public final class StreamTableJoin implements Operator {
     @Override
     public void flush() {
         early.report();
+        changedKeys.forgetAnswers();
         matches.sampleTable(table::anyKey);
     }
 

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.operator.join;
 
 import io.splashdam.broker.console.StepReason;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
+import io.splashdam.streams.engine.operator.ChangedKeys;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.JoinMatches;
@@ -29,6 +30,7 @@ public final class TableTableJoin implements Operator {
     private final JoinMatches matches;
     private final Drops drops;
     private final TableView.Lookup other;
+    private final ChangedKeys changedKeys;
     private final Join join;
     private final boolean isLeft;
     private final boolean isOldValueSent;
@@ -78,6 +80,7 @@ public final class TableTableJoin implements Operator {
         this.matches = JoinMatches.of(context, name);
         this.drops = context.drops();
         this.other = other.open(context);
+        this.changedKeys = new ChangedKeys(context, other.stores());
         this.join = join;
         this.isLeft = isLeft;
         this.isOldValueSent = isOldValueSent;
@@ -119,6 +122,7 @@ public final class TableTableJoin implements Operator {
             matches.onMatch(key);
             return;
         }
+        changedKeys.expectUnchanged(key);
         matches.onMiss(isLeft, key);
         meter.count(isKept() ? StepReason.KEPT_NO_PARTNER : JoinMatches.onArrival(isLeft));
     }
@@ -146,6 +150,7 @@ public final class TableTableJoin implements Operator {
 
     @Override
     public void flush() {
+        changedKeys.forgetAnswers();
         if (isLeft) {
             matches.sampleTable(other::anyKey);
         }

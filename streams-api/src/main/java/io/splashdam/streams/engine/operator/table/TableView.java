@@ -25,6 +25,11 @@ public interface TableView {
     /** Returns the names of the stores that a lookup uses. */
     List<String> stores();
 
+    /** Returns {@link #stores}, or the store of a global table. */
+    default List<String> readStores() {
+        return stores();
+    }
+
     /** Returns true if a lookup returns the values of a key-value store as its serde reads them. */
     default boolean isStored() {
         return false;
@@ -133,6 +138,11 @@ public interface TableView {
             @Override
             public List<String> stores() {
                 return List.of();
+            }
+
+            @Override
+            public List<String> readStores() {
+                return List.of(name);
             }
 
             @Override
