@@ -205,7 +205,7 @@ public abstract class ConnectorTask implements Runnable {
 
     final boolean isSnapshotFinished() {
         Election joined = election;
-        return isSnapshotFinished || (joined != null && SNAPSHOT_FINISHED.equals(joined.activeAnnouncement()));
+        return isSnapshotFinished || (joined != null && SNAPSHOT_FINISHED.equals(joined.confirmedAnnouncement()));
     }
 
     final ConnectorState state() {

@@ -90,6 +90,6 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
                 ? ""
                 : StandardCharsets.UTF_8.decode(data.duplicate()).toString();
         Objects.requireNonNull(election)
-                .onResult(isElected ? Election.Role.ACTIVE : Election.Role.STANDBY, announcement);
+                .onResult(isElected ? Election.Role.ACTIVE : Election.Role.STANDBY, announcement, metadata.generationId());
     }
 }

@@ -288,7 +288,7 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public @Nullable Election election(String work, String announcement) {
-        String member = host == null ? "instance-" + UUID.randomUUID() : "node-" + host.nodeId();
+        String member = host == null ? "instance-" + UUID.randomUUID() : KafkaElection.NODE + host.nodeId();
         return electionTopic == null ? null : KafkaElection.join(settings, work, member, electionTopic, announcement);
     }
 

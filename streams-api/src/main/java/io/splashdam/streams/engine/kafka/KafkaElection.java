@@ -27,6 +27,11 @@ final class KafkaElection implements Election {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
 
+    /** Begins the name of a member that returns under the same name. */
+    static final String NODE = "node-";
+
+    private static final int NO_GENERATION = -1;
+
     private final ClientSettings settings;
     private final String work;
     private final String member;
@@ -34,6 +39,12 @@ final class KafkaElection implements Election {
     private final Thread thread;
     private final AtomicBoolean isVerificationDue = new AtomicBoolean();
     private Role loggedRole = Role.UNDECIDED;
+    private int firstGeneration = NO_GENERATION;
+    private boolean isConfirmationRequested;
+
+    /** True if the result is from a generation that has begun after this instance. The first result of a node may be a stored one. */
+    private boolean isConfirmed;
+
     private volatile String announcement;
     private volatile String activeAnnouncement = "";
     private volatile Role role = Role.UNDECIDED;
@@ -101,7 +112,12 @@ final class KafkaElection implements Election {
     }
 
     /** Synchronized with {@link #announce}, so that one of the two notices an outdated announcement. */
-    synchronized void onResult(Role result, String elected) {
+    synchronized void onResult(Role result, String elected, int generation) {
+        if (firstGeneration == NO_GENERATION) {
+            firstGeneration = generation;
+        }
+        isConfirmed |= generation != firstGeneration || !member.startsWith(NODE);
+        isConfirmationRequested = false;
         boolean isOwn = elected.equals(announcement);
         // A standby may have the address of an instance that has ended, and must not redirect to itself.
         activeAnnouncement = isOwn ? "" : elected;
@@ -129,6 +145,20 @@ final class KafkaElection implements Election {
     @Override
     public @Nullable String activeAnnouncement() {
         return role == Role.STANDBY ? activeAnnouncement : null;
+    }
+
+    /** A new generation begins only when each member has joined again, or its session has expired. */
+    @Override
+    public synchronized @Nullable String confirmedAnnouncement() {
+        String active = activeAnnouncement();
+        if (isConfirmed || active == null || active.isEmpty()) {
+            return active;
+        }
+        if (!isConfirmationRequested) {
+            isConfirmationRequested = true;
+            isVerificationDue.set(true);
+        }
+        return "";
     }
 
     @Override

@@ -33,6 +33,14 @@ public interface Election extends AutoCloseable {
     @Nullable
     String activeAnnouncement();
 
+    /**
+     * Like {@link #activeAnnouncement}, but returns an empty string until the announcement is known to be newer than the start of this
+     * instance. A node that restarts can get the announcement of a process that has crashed. The call requests a confirmation.
+     */
+    default @Nullable String confirmedAnnouncement() {
+        return activeAnnouncement();
+    }
+
     /** Replaces the announcement of this instance. The others learn it with their next heartbeat, if this instance is active. */
     void announce(String text);
 
