@@ -36,24 +36,28 @@ class ChangedKeysIT extends SavedStateFixture {
 
     @Test
     void aFieldFindsTheRowOfAGlobalTable() throws Exception {
-        PipelineBuilder definition = files(RELEASES, builder -> installs(builder)
-                .leftJoin(
-                        builder.globalTable("releases", Consumed.of(Release.class)),
-                        (id, install) -> install.version(),
-                        ChangedKeysIT::describe));
+        PipelineBuilder definition = files(
+                RELEASES,
+                builder -> installs(builder)
+                        .leftJoin(
+                                builder.globalTable("releases", Consumed.of(Release.class)),
+                                (id, install) -> install.version(),
+                                ChangedKeysIT::describe));
 
         assertThat(results(definition)).isEqualTo(JOINED);
     }
 
     @Test
     void aKeyFindsTheRowThatHasItsKeyFromAField() throws Exception {
-        PipelineBuilder definition = files(RELEASES, builder -> builder.stream("releases", Consumed.of(Release.class))
-                .join(
-                        builder.table("installs", Consumed.of(Install.class))
-                                .toStream()
-                                .selectKey((id, install) -> install.version())
-                                .toTable(),
-                        (release, install) -> describe(install, release)));
+        PipelineBuilder definition = files(
+                RELEASES,
+                builder -> builder.stream("releases", Consumed.of(Release.class))
+                        .join(
+                                builder.table("installs", Consumed.of(Install.class))
+                                        .toStream()
+                                        .selectKey((id, install) -> install.version())
+                                        .toTable(),
+                                (release, install) -> describe(install, release)));
 
         assertThat(results(definition)).containsExactly("a:first", "b:second", "c:third");
     }
@@ -116,10 +120,16 @@ class ChangedKeysIT extends SavedStateFixture {
         Files.writeString(temp.resolve("releases.csv"), releases);
         Files.writeString(temp.resolve("installs.csv"), "id,version\na,1.0\nb,1.5\nc,2.0\nd,3.0\n");
         return Pipeline.builder("p")
-                .source("releases", DataFiles.mirror(temp.resolve("releases.csv")).as(CsvLines.of("version")))
-                .source("installs", DataFiles.mirror(temp.resolve("installs.csv")).as(CsvLines.of("id")))
-                .application("a", builder -> join.apply(builder.withTypes(Release.class, Install.class))
-                        .to("out"))
+                .source(
+                        "releases",
+                        DataFiles.mirror(temp.resolve("releases.csv")).as(CsvLines.of("version")))
+                .source(
+                        "installs",
+                        DataFiles.mirror(temp.resolve("installs.csv")).as(CsvLines.of("id")))
+                .application(
+                        "a",
+                        builder -> join.apply(builder.withTypes(Release.class, Install.class))
+                                .to("out"))
                 .set("default.dsl.store", "in_memory")
                 .set("state.dir", temp.resolve("state"));
     }

@@ -68,9 +68,11 @@ class CrashedNodesIT extends SnapshotFixture {
         var plain = Consumed.of(Event.class);
         return Pipeline.builder("books")
                 .source("orders", LogFiles.of(orders).as(CsvLines.of("id")))
-                .application("match", builder -> builder.withTypes(Event.class).stream("refunds", plain.withEventTime(Event::at))
-                        .join(builder.table("orders", plain), (refund, order) -> refund)
-                        .to("matches"))
+                .application(
+                        "match",
+                        builder -> builder.withTypes(Event.class).stream("refunds", plain.withEventTime(Event::at))
+                                .join(builder.table("orders", plain), (refund, order) -> refund)
+                                .to("matches"))
                 .set("consumer.heartbeat.interval.ms", 100)
                 .set("state.dir", directory.resolve("state-" + nodeId))
                 .build(KafkaCluster.inNode(new Node(nodeId), bootstrap, Map.of()));
@@ -103,12 +105,18 @@ class CrashedNodesIT extends SnapshotFixture {
 
     private static KafkaConsumer<String, String> member(String bootstrap, String node) {
         Map<String, Object> config = Map.of(
-                "bootstrap.servers", bootstrap,
-                "group.id", ELECTION,
-                "group.instance.id", node,
-                "enable.auto.commit", false,
-                "heartbeat.interval.ms", 100,
-                "partition.assignment.strategy", LoadedAssignor.class.getName());
+                "bootstrap.servers",
+                bootstrap,
+                "group.id",
+                ELECTION,
+                "group.instance.id",
+                node,
+                "enable.auto.commit",
+                false,
+                "heartbeat.interval.ms",
+                100,
+                "partition.assignment.strategy",
+                LoadedAssignor.class.getName());
         var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         consumer.subscribe(List.of(TOPIC));
         return consumer;
@@ -129,7 +137,10 @@ class CrashedNodesIT extends SnapshotFixture {
 
         @Override
         public ByteBuffer subscriptionUserData(Set<String> topics) {
-            return ByteBuffer.allocate(Integer.BYTES + LOADED.length).putInt(-1).put(LOADED).flip();
+            return ByteBuffer.allocate(Integer.BYTES + LOADED.length)
+                    .putInt(-1)
+                    .put(LOADED)
+                    .flip();
         }
 
         @Override

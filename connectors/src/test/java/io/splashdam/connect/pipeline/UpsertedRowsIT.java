@@ -75,8 +75,8 @@ class UpsertedRowsIT extends SavedStateFixture {
                 ? table("prices").upsertingByRecordKey("item")
                 : table("prices").upserting("item");
 
-        runBounded(events(events -> events.selectKey((id, event) -> event.item()))
-                .sink("out", sink.creatingTable()));
+        runBounded(
+                events(events -> events.selectKey((id, event) -> event.item())).sink("out", sink.creatingTable()));
 
         assertThat(rows("item, price from prices")).containsExactlyInAnyOrderElementsOf(lastOfEachItem(EVENTS));
     }

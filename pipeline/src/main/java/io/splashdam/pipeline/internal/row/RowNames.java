@@ -30,7 +30,9 @@ public final class RowNames {
         try {
             List<@Nullable Object> parts =
                     Arrays.asList(value == null ? keys.read(withoutQuotes(key)) : keys.readValue(value));
-            return parts.contains(null) ? null : parts.stream().map(String::valueOf).toList();
+            return parts.contains(null)
+                    ? null
+                    : parts.stream().map(String::valueOf).toList();
         } catch (BadRowException e) {
             return null;
         }

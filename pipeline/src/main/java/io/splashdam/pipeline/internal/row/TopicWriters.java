@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasTextSource true if a source writes the topic with keys that are text
  * @param hasUnorderedKeys true if several tasks can write the same key, because a topology changes keys without a repartitioning
  */
-public record TopicWriters(List<SerdeFormat> keys, List<SerdeFormat> values, boolean hasTextSource, boolean hasUnorderedKeys) {
+public record TopicWriters(
+        List<SerdeFormat> keys, List<SerdeFormat> values, boolean hasTextSource, boolean hasUnorderedKeys) {
     /** Describes a topic that only other programs write. */
     public static final TopicWriters NONE = new TopicWriters(List.of(), List.of(), false, false);
 

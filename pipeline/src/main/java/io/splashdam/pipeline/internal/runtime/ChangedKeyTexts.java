@@ -65,7 +65,10 @@ final class ChangedKeyTexts implements AutoCloseable {
                 .toList();
         if (!ends.equals(from)) {
             new TopicScan(logClient, topic)
-                    .read(number -> number < from.size() ? from.get(number) : 0, ends, (any, at, row) -> add(topic, row));
+                    .read(
+                            number -> number < from.size() ? from.get(number) : 0,
+                            ends,
+                            (any, at, row) -> add(topic, row));
             readEnds.put(topic, ends);
         }
     }

@@ -114,7 +114,8 @@ public final class PipelineInstance implements AutoCloseable {
         this.changedKeys = new ChangedKeyTexts(logClient);
         this.apps = ManagedApplication.connect(
                 parts.applications().stream()
-                        .map(each -> new KafkaStreams(each.definition(), changedKeys.configOf(each, parts), limit.applyTo(shared)))
+                        .map(each -> new KafkaStreams(
+                                each.definition(), changedKeys.configOf(each, parts), limit.applyTo(shared)))
                         .toList(),
                 signals::onChange);
         Map<String, ?> registry = apps.size() == 1 && !clientSettings.containsKey(RegistryClient.URL)

@@ -41,7 +41,12 @@ final class Corrections {
 
     /** @param saved the saved record to which the key or row returns, or null */
     @SuppressWarnings("ArrayRecordComponent")
-    private record Change(int partition, long timestampMs, byte @Nullable [] key, Header mark, @Nullable Saved saved) {}
+    private record Change(
+            int partition,
+            long timestampMs,
+            byte @Nullable [] key,
+            Header mark,
+            @Nullable Saved saved) {}
 
     /**
      * @param index the place in the archive
@@ -52,7 +57,13 @@ final class Corrections {
     private record Saved(long index, long timeMs, byte @Nullable [] key, long writer) {}
 
     /** @param isOfRows true to correct the rows of the sinks, and false for the keys of a compacted topic */
-    Corrections(Copier copier, String topic, Manifest.Output output, boolean isOfRows, boolean isDryRun, boolean hasUnorderedKeys) {
+    Corrections(
+            Copier copier,
+            String topic,
+            Manifest.Output output,
+            boolean isOfRows,
+            boolean isDryRun,
+            boolean hasUnorderedKeys) {
         this.hasUnorderedKeys = hasUnorderedKeys;
         this.copier = copier;
         this.topic = topic;
@@ -105,7 +116,8 @@ final class Corrections {
         byte[] value = isOfRows ? valueOf(row) : null;
         // A value with a schema begins with a zero. The sinks decode no headers.
         Header mark = Withdrawal.header(value != null && value.length > 0 && value[0] != 0 ? value : null);
-        if (key != null && batch.put(key, new Change(partition, row.timestampMs(), row.keyBytes(), mark, null)) == null) {
+        if (key != null
+                && batch.put(key, new Change(partition, row.timestampMs(), row.keyBytes(), mark, null)) == null) {
             batchBytes += BYTES_PER_KEY + 2L * key.remaining() + (value == null ? 0 : value.length);
         }
         if (batchBytes > MAX_BATCH_BYTES) {
@@ -120,7 +132,12 @@ final class Corrections {
                         content,
                         (partition, index, row) -> batch.computeIfPresent(
                                 keyOf(row),
-                                (key, old) -> new Change(old.partition, old.timestampMs, old.key, old.mark, winner(old.saved, partition, index, row))));
+                                (key, old) -> new Change(
+                                        old.partition,
+                                        old.timestampMs,
+                                        old.key,
+                                        old.mark,
+                                        winner(old.saved, partition, index, row))));
         if (output.hasExpired()) {
             // A key without a saved record may have an older row, which must not be deleted.
             batch.entrySet().stream()

@@ -317,7 +317,8 @@ final class Rollback {
 
     private String correct(String topic, Manifest.Output output, boolean isOfRows, boolean isDryRun) {
         boolean hasUnorderedKeys = graph.formatsOf(topic).hasUnorderedKeys();
-        return new Corrections(copier, topic, output, isOfRows, isDryRun, hasUnorderedKeys).write(isSameTopic(topic), manifest.timeMs());
+        return new Corrections(copier, topic, output, isOfRows, isDryRun, hasUnorderedKeys)
+                .write(isSameTopic(topic), manifest.timeMs());
     }
 
     private void change() {

@@ -132,9 +132,11 @@ final class Savepoint {
     private void saveOutput(String topic, @Nullable List<String> keyFields, Withdrawal withdrawal) {
         List<Long> ends = cluster.ends(topic);
         manifest.topicIds().put(topic, cluster.logClient().topicId(topic));
-        List<List<Withdrawal.Return>> returns = withdrawal.returns(cluster.logClient().topicId(topic), ends.size());
+        List<List<Withdrawal.Return>> returns =
+                withdrawal.returns(cluster.logClient().topicId(topic), ends.size());
         // An undone result may be newer than its correction, and must not become the saved value of its row.
-        BiPredicate<Integer, Long> isUndone = (partition, offset) -> keyFields != null && ends.size() > 1
+        BiPredicate<Integer, Long> isUndone = (partition, offset) -> keyFields != null
+                && ends.size() > 1
                 && returns.get(partition).stream().anyMatch(each -> offset >= each.from() && offset < each.undoneEnd());
         manifest.outputs()
                 .put(
@@ -150,12 +152,14 @@ final class Savepoint {
                                 returns));
     }
 
-    private Manifest.RecordFile saveAll(String action, String topic, List<Long> ends, BiPredicate<Integer, Long> isLeftOut) {
-        Manifest.RecordFile written = copier.archive().write(file -> copier.read(topic, any -> 0, ends, (partition, offset, row) -> {
-            if (!isLeftOut.test(partition, offset)) {
-                file.accept(partition, offset, row);
-            }
-        }));
+    private Manifest.RecordFile saveAll(
+            String action, String topic, List<Long> ends, BiPredicate<Integer, Long> isLeftOut) {
+        Manifest.RecordFile written = copier.archive()
+                .write(file -> copier.read(topic, any -> 0, ends, (partition, offset, row) -> {
+                    if (!isLeftOut.test(partition, offset)) {
+                        file.accept(partition, offset, row);
+                    }
+                }));
         report.step(action, topic, written.records() + " records");
         return written;
     }

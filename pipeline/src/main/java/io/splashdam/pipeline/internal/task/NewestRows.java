@@ -137,7 +137,8 @@ final class NewestRows implements AutoCloseable {
                 Function<SinkRecord, List<Header>> headers)
                 throws IOException {
             this.known = known;
-            known.readFrom(stored.stream().mapToLong(SinkRecord::timestampMs).min().orElse(Long.MAX_VALUE));
+            known.readFrom(
+                    stored.stream().mapToLong(SinkRecord::timestampMs).min().orElse(Long.MAX_VALUE));
             for (int i = 0; i < stored.size(); i++) {
                 List<Header> all = headers.apply(stored.get(i));
                 Parsed parsed = known.parse(stored.get(i), decoded.get(i), all);

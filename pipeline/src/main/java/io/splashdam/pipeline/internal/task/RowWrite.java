@@ -11,8 +11,7 @@ package io.splashdam.pipeline.internal.task;
  * @param fields has a bit for each field that is written. The lowest bit is always set
  * @param value stands for the written values
  */
-record RowWrite(
-        long timeMs, long source, long number, long key, long partition, long writer, long fields, long value) {
+record RowWrite(long timeMs, long source, long number, long key, long partition, long writer, long fields, long value) {
     /** The fields of a record that replaces or deletes the whole row. */
     static final long ALL_FIELDS = -1;
 

@@ -114,7 +114,9 @@ public final class SinkDecoder {
     /** Returns the key of a record as a text or as JSON, or null if it has no valid key. */
     byte @Nullable [] keyOf(SinkRecord record) throws IOException {
         byte[] key = record.key();
-        KeyTypes types = classesByTopic.computeIfAbsent(record.partition().topic(), findClasses).keys();
+        KeyTypes types = classesByTopic
+                .computeIfAbsent(record.partition().topic(), findClasses)
+                .keys();
         try {
             return key == null ? null : key(key, types).bytes();
         } catch (SerializationException | BadRowException e) {

@@ -80,7 +80,8 @@ public final class SinkTask extends ConnectorTask {
         this.decoder = decoder;
         this.pending = new PendingRecords(settings.commitBytes(false));
         this.schedule = new WriteSchedule(settings, pending, clock);
-        this.rejections = new SinkRejections(name, new DeadLetters("sink", this), pending, () -> open(input).withdrawal());
+        this.rejections = new SinkRejections(
+                name, new DeadLetters("sink", this), pending, () -> open(input).withdrawal());
         this.completion = new SinkCompletion(this::wakeUp);
     }
 
@@ -214,7 +215,8 @@ public final class SinkTask extends ConnectorTask {
         if (batch.count() > 0 && !pending.hasAdvanced(batch.partition())) {
             lags.advance(batch.partition(), batch.offset(0), batch.timestampMs(0));
         }
-        String topicId = open(input).topicIdsInTarget.getOrDefault(batch.partition().topic(), "");
+        String topicId =
+                open(input).topicIdsInTarget.getOrDefault(batch.partition().topic(), "");
         OffsetRanges withdrawn = open(input).skipped(batch.partition());
         OmittedOffsets omitted = open(job).omitted(batch.partition());
         for (int row = 0; row < batch.count() && batch.offset(row) < end; row++) {
@@ -304,7 +306,7 @@ public final class SinkTask extends ConnectorTask {
         input = null;
         completion.setBuffered(Map.of());
         try (NewestRows lastClosing = openRows;
- OutputTransaction closing = openTransaction;
+                OutputTransaction closing = openTransaction;
                 RecordSource alsoClosing = openSource;
                 Sink thirdClosing = openSink) {
             if (closing != null) {

@@ -90,6 +90,9 @@ public final class ElectionAssignor implements ConsumerPartitionAssignor, Config
                 ? ""
                 : StandardCharsets.UTF_8.decode(data.duplicate()).toString();
         Objects.requireNonNull(election)
-                .onResult(isElected ? Election.Role.ACTIVE : Election.Role.STANDBY, announcement, metadata.generationId());
+                .onResult(
+                        isElected ? Election.Role.ACTIVE : Election.Role.STANDBY,
+                        announcement,
+                        metadata.generationId());
     }
 }
