@@ -220,4 +220,44 @@ class OutOfRangeIT {
         assertThat(app.<String, String>store("all").get("a")).isEqualTo("new");
         assertThat(app.<String, String>store("all").get("key-0")).isNull();
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "STANDALONE"})
+    void aGlobalStoreReportsTheRowsThatWereDeletedBeforeItReadThem(Mode mode) throws Exception {
+        Consumer<StreamsBuilder> global = builder -> builder.globalTable("rows", Materialized.as("all"));
+        rig.client.createTopic("rows", 1, Map.of());
+        List.of("a", "b").forEach(key -> rig.lines.writeByKey("rows", key, "read"));
+        try (KafkaStreams app = rig.start(mode, global, "default.dsl.store", "rocksDB")) {
+            assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
+        }
+        List.of("c", "d").forEach(key -> rig.lines.writeByKey("rows", key, "unread"));
+        rig.client.deleteRecordsBefore("rows", 0, 3).join();
+
+        KafkaStreams app = rig.start(mode, global, "default.dsl.store", "rocksDB");
+
+        assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
+        assertThat(app.droppedRecords()).singleElement().satisfies(lost -> {
+            assertThat(lost.cause()).isEqualTo(DroppedRecords.Cause.DELETED);
+            assertThat(lost.firstExample()).endsWith("offsets 2 to 2");
+        });
+    }
+
+    /** The topic is not compacted, so it has removed no tombstone, and could not fill the store again. */
+    @Test
+    void aGlobalStoreKeepsTheRowsThatWereDeletedAfterItReadThem() throws Exception {
+        Consumer<StreamsBuilder> global = builder -> builder.globalTable("rows", Materialized.as("all"));
+        rig.client.createTopic("rows", 1, Map.of("delete.retention.ms", "0"));
+        rig.lines.writeByKey("rows", "a", "read");
+        try (KafkaStreams app = rig.start(Mode.EMBEDDED, global, "default.dsl.store", "rocksDB")) {
+            assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
+        }
+        rig.lines.writeByKey("rows", "b", "unread");
+        rig.client.deleteRecordsBefore("rows", 0, 1).join();
+
+        KafkaStreams app = rig.start(Mode.EMBEDDED, global, "default.dsl.store", "rocksDB");
+
+        assertThat(app.await(State.RUNNING, Rig.TIMEOUT)).isTrue();
+        assertThat(app.<String, String>store("all").get("a")).isEqualTo("read");
+        assertThat(app.droppedRecords()).isEmpty();
+    }
 }

@@ -4,15 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.splashdam.app.CommandRun;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.state.Stores;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -45,29 +47,54 @@ class ExpiredTombstonesIT {
     void ourBrokerKeepsTheTombstone() throws Exception {
         try (Splashdam broker = Splashdam.open(temp.resolve("data"), Map.of("log.cleaner.backoff.ms", "20"))) {
             bootstrap = broker.listen(0);
-            deleteDuringAStop(2);
-            assertRun(null, false);
+            deleteDuringAStop(1, false, () -> assertCounts(2));
+            assertCounts(1);
+        }
+    }
+
+    /** With two partitions, some keys are in the partition of another task, so the planner inserts an exchange. */
+    @Test
+    @Tag("soak")
+    void onApacheKafkaTheStartDeletesTheRowAndCorrectsItsResults() throws Exception {
+        try (var kafka = startKafka()) {
+            bootstrap = kafka.bootstrap();
+            deleteDuringAStop(2, true, () -> assertCounts(2));
+
+            assertCounts(1);
+            assertCounts(1);
         }
     }
 
     @Test
     @Tag("soak")
-    void onApacheKafkaTheStartWarnsAndAResetRemovesTheRow() throws Exception {
-        try (var kafka =
-                KafkaProcess.start(Files.createDirectory(temp.resolve("kafka")), "log.cleaner.backoff.ms=20")) {
+    void onApacheKafkaJoinsNoLongerFindTheRowAndOtherStoresGetAWarning() throws Exception {
+        try (var kafka = startKafka()) {
             bootstrap = kafka.bootstrap();
-            deleteDuringAStop(3);
-            assertRun("Rome", true);
+            deleteDuringAStop(1, true, () -> {
+                assertOrders(1);
+                assertThat(runWithMappedKeys()).doesNotContain("may keep deleted rows");
+            });
 
-            var reset = CommandRun.of("reset", "--application-id", "shop", "--bootstrap", bootstrap, "--execute");
-            assertThat(reset.exitCode()).as(reset.err()).isZero();
-            assertRun(null, false);
+            assertOrders(1);
+            assertThat(runWithMappedKeys()).contains("may keep deleted rows");
         }
     }
 
-    /** The tombstone has offset 2. Returns when compaction has removed the records below {@code compactedTo}. */
-    private void deleteDuringAStop(long compactedTo) throws Exception {
-        Map<String, Object> client = Map.of("bootstrap.servers", bootstrap);
+    private KafkaProcess startKafka() throws Exception {
+        return KafkaProcess.start(
+                Files.createDirectory(temp.resolve("kafka")),
+                "log.cleaner.backoff.ms=20",
+                "group.initial.rebalance.delay.ms=0",
+                "offsets.topic.num.partitions=1",
+                "transaction.state.log.num.partitions=1");
+    }
+
+    /**
+     * Deletes Ann's row after the first run, and waits for the log cleaner. Eve's row is in the last partition, and stays.
+     *
+     * @param expires true if the cleaner removes the tombstone too
+     */
+    private void deleteDuringAStop(int partitions, boolean expires, Runnable firstRun) throws Exception {
         var settings = Map.of(
                 "cleanup.policy",
                 "compact",
@@ -77,47 +104,107 @@ class ExpiredTombstonesIT {
                 "1",
                 "min.cleanable.dirty.ratio",
                 "0");
-        try (Admin admin = Admin.create(client);
-                var producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
-            admin.createTopics(List.of(new NewTopic("customers", 1, (short) 1).configs(settings)))
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
+                var producer = producer()) {
+            admin.createTopics(List.of(
+                            new NewTopic("customers", partitions, (short) 1).configs(settings),
+                            new NewTopic("orders", 1, (short) 1).configs(Map.of("retention.ms", "-1"))))
                     .all()
                     .get();
-            // An old unread record without a gap causes no warning.
-            for (String city : List.of("Oslo", "Rome")) {
-                producer.send(row("ann", city)).get();
-                assertRun(city, false);
-            }
-            producer.send(row("ann", null));
-            producer.send(row("bob", "Oslo"));
-            producer.send(row("bob", "Rome")).get();
+            producer.send(row(0, "ann", "Rome"));
+            producer.send(row(0, "bob", "Oslo"));
+            producer.send(row(0, "cid", "Bern"));
+            producer.send(row(partitions - 1, "eve", "Rome")).get();
+            firstRun.run();
+            long tombstone = producer.send(row(0, "ann", null)).get().offset();
+            long replaced = producer.send(row(0, "bob", "Oslo")).get().offset();
             await().atMost(Duration.ofMinutes(1)).until(() -> {
-                producer.send(row("bob", "Bern")).get();
-                var first = admin.listOffsets(Map.of(CUSTOMERS, OffsetSpec.forTimestamp(0)));
-                return first.partitionResult(CUSTOMERS).get().offset() >= compactedTo;
+                producer.send(row(0, "bob", "Bern")).get();
+                return firstOffsetAfter(admin, 5_000) > replaced
+                        && (firstOffsetAfter(admin, 4_000) > tombstone) == expires;
             });
         }
     }
 
-    private ProducerRecord<String, String> row(String name, String city) {
-        timeMs += 1_000;
-        return new ProducerRecord<>("customers", 0, timeMs, name, city);
+    private static long firstOffsetAfter(Admin admin, long timestampMs) throws Exception {
+        return admin.listOffsets(Map.of(CUSTOMERS, OffsetSpec.forTimestamp(timestampMs + 1)))
+                .partitionResult(CUSTOMERS)
+                .get()
+                .offset();
     }
 
-    private void assertRun(String city, boolean warns) throws Exception {
+    private KafkaProducer<String, String> producer() {
+        return new KafkaProducer<>(
+                Map.of("bootstrap.servers", bootstrap), new StringSerializer(), new StringSerializer());
+    }
+
+    private ProducerRecord<String, String> row(int partition, String name, String city) {
+        timeMs += 1_000;
+        return new ProducerRecord<>("customers", partition, timeMs, name, city);
+    }
+
+    private void assertCounts(long inRome) {
         var builder = new StreamsBuilder();
-        builder.table("customers", Consumed.of(String.class), Materialized.as("rows"));
-        var config = StreamsConfig.of("shop").with("state.dir", temp.resolve("state"));
+        builder.withTypes(ExpiredTombstonesIT.class);
+        builder.table("customers", Consumed.of(String.class), Materialized.as("rows"))
+                .groupBy((name, city) -> KeyValue.pair(city, name))
+                .count(Materialized.as("counts"));
+        String logged = run("shop", builder, app -> {
+            assertThat(app.store("counts").get("Rome")).isEqualTo(inRome);
+            assertThat(app.store("rows").get("eve")).isEqualTo("Rome");
+            assertThat(app.store("rows").get("cid")).isEqualTo("Bern");
+        });
+        assertThat(logged).doesNotContain("may keep deleted rows");
+    }
+
+    /** Sends an order of Ann, and joins it with a versioned table. */
+    private void assertOrders(long joined) {
+        try (var producer = producer()) {
+            producer.send(new ProducerRecord<>("orders", 0, timeMs + 500, "ann", "tea"));
+        }
+        var builder = new StreamsBuilder();
+        builder.withTypes(ExpiredTombstonesIT.class);
+        var customers = builder.table(
+                "customers",
+                Consumed.of(String.class),
+                Materialized.as(Stores.persistentVersionedKeyValueStore("rows", Duration.ofDays(1))));
+        builder.stream("orders", Consumed.of(String.class))
+                .join(customers, (order, city) -> city)
+                .groupByKey()
+                .count(Materialized.as("counts"));
+        run("orders", builder, app -> {
+            assertThat(app.store("counts").get("ann")).isEqualTo(joined);
+            assertThat(app.droppedRecords()).isEmpty();
+        });
+    }
+
+    /** The keys of this table are not those of its topic, so the two cannot be compared. */
+    private String runWithMappedKeys() {
+        var builder = new StreamsBuilder();
+        builder.withTypes(ExpiredTombstonesIT.class);
+        builder.stream("customers", Consumed.of(String.class))
+                .selectKey((name, city) -> name + "!")
+                .toTable(Materialized.as("rows"));
+        return run("mapped", builder, app -> assertThat(app.store("rows").get("eve!"))
+                .isEqualTo("Rome"));
+    }
+
+    /** Returns what the application has logged. */
+    private String run(String id, StreamsBuilder builder, Consumer<KafkaStreams> check) {
+        var config = StreamsConfig.of(id).with("state.dir", temp.resolve("state"));
         PrintStream original = System.err;
         var logged = new ByteArrayOutputStream();
         System.setErr(new PrintStream(logged, true, UTF_8));
         try (var app = new KafkaStreams(builder.build(), config, LogConnection.to(bootstrap, Map.of()))) {
             app.start();
             assertThat(app.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
-            assertThat(app.store("rows").get("ann")).isEqualTo(city);
+            check.accept(app);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         } finally {
             System.setErr(original);
+            original.print(logged.toString(UTF_8));
         }
-        String text = logged.toString(UTF_8);
-        assertThat(text.contains("may keep deleted rows")).as(text).isEqualTo(warns);
+        return logged.toString(UTF_8);
     }
 }

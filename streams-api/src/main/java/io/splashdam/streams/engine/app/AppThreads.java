@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.changes.ChangeCheck;
+import io.splashdam.streams.engine.changes.MissedTombstones;
 import io.splashdam.streams.engine.group.Instances;
 import io.splashdam.streams.engine.localstate.AppStores;
 import io.splashdam.streams.engine.localstate.StandbyReports;
@@ -130,13 +131,18 @@ public final class AppThreads {
             globalStreamThread = globalThread(openStores);
         }
         changes.record(context.clock().millis());
-        openStores.setFills(changes.fills());
         planning.discovery().setInstance(processId());
         TopicWatch watch = new TopicWatch(planning, context, start.separate(), this::usePlan);
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());
-        StartChecks.checkTombstones(
-                topology, config.applicationId(), logClient, context.clock().millis());
+        Map<Integer, Integer> taskCounts = watch.plan().tasks().partitions();
+        openStores.setFills(new MissedTombstones(
+                        config.applicationId(),
+                        topology,
+                        logClient,
+                        id -> taskCounts.getOrDefault(id, 0),
+                        context.clock().millis())
+                .addComparisons(changes.fills()));
         if (isInGroup) {
             Members sharing = new Members(watch, context, opened, openStores, server);
             members = sharing;

@@ -1,22 +1,17 @@
 package io.splashdam.streams.engine.app;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
-import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
-import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.EventTimeTopics;
 import io.splashdam.streams.engine.plan.StartFailure;
-import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.errors.TopologyException;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,8 +26,6 @@ public final class StartChecks {
 
     /** The maximum length of a topic name. */
     private static final int MAX_TOPIC_CHARACTERS = 249;
-
-    private static final int SAMPLED_RECORDS = 10_000;
 
     private StartChecks() {}
 
@@ -95,52 +88,6 @@ public final class StartChecks {
         for (String topic : topics) {
             Map<String, String> settings = compacted.contains(topic) ? Map.of("cleanup.policy", "compact") : Map.of();
             logClient.createTopicIfAbsent(topic, -1, EventTimeTopics.settings(settings));
-        }
-    }
-
-    /** Warns if brokers of Apache Kafka may have removed tombstones that the stores have not received (ADR 172). */
-    static void checkTombstones(ProcessorTopology topology, String applicationId, LogClient logClient, long nowMs) {
-        try {
-            for (String topic : topology.storeNames().isEmpty() ? Set.<String>of() : topology.sourceTopics()) {
-                Map<String, String> settings =
-                        topology.isRepartition(topic) ? Map.of() : logClient.topicSettings(topic);
-                if (LogClient.isOfSplashdam(settings)) {
-                    // Our brokers keep unread tombstones.
-                    return;
-                } else if (settings.getOrDefault("cleanup.policy", "").contains("compact")) {
-                    long keptMs = Long.parseLong(settings.getOrDefault("delete.retention.ms", "86400000"));
-                    logClient.latestCommittedOffsets(applicationId).entrySet().stream()
-                            .filter(at -> at.getKey().topic().equals(topic) && at.getValue() > 0 && keptMs < nowMs)
-                            .filter(at -> hasOldGap(logClient, at.getKey(), at.getValue(), nowMs - keptMs))
-                            .findFirst()
-                            .ifPresent(at -> log.warn(
-                                    "Application {} may keep deleted rows: the unread records of the compacted partition {} have gaps,"
-                                            + " and are older than delete.retention.ms={}. Let this setting cover the longest stop."
-                                            + " To rebuild the tables, use {}",
-                                    applicationId,
-                                    at.getKey(),
-                                    keptMs,
-                                    Remedy.START_AGAIN));
-                }
-            }
-        } catch (LogAccessFailure e) {
-            log.warn("Application {} cannot check for missed tombstones: {}", applicationId, e.getMessage());
-        }
-    }
-
-    /** Returns true if the first unread offsets have a gap and an old record. A consumer also sees markers as gaps. */
-    private static boolean hasOldGap(LogClient logClient, TopicPartition partition, long from, long oldMs) {
-        if (logClient.offsetForTime(partition, oldMs) <= from) {
-            return false;
-        }
-        try (ChangelogReader reader = logClient.sample(partition.topic(), partition.partition())) {
-            var times = new LongSummaryStatistics();
-            long at = from;
-            while (at < reader.endOffset() && times.getCount() < SAMPLED_RECORDS) {
-                at = reader.read(at, (timeMs, key, keyAt, keyLength, value, valueAt, length) -> times.accept(timeMs));
-                at = Math.max(at, reader.beginningOffset());
-            }
-            return times.getCount() < at - from && times.getMin() < oldMs;
         }
     }
 

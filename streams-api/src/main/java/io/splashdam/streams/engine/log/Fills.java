@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,6 +25,9 @@ public final class Fills {
     /** The value of {@link #NEXT} when the task has finished the step. */
     public static final String DONE = "done";
 
+    /** The value of {@link #NEXT} until a task has compared its table. */
+    public static final String DUE = "due";
+
     private static final long CHECK_NS = 20_000_000;
 
     /** Reading the topic can require a new consumer. */
@@ -32,6 +36,13 @@ public final class Fills {
     private final String topic;
     private final List<Fill> steps;
     private final Set<String> open = ConcurrentHashMap.newKeySet();
+
+    /** The keys of the comparisons that are due. Other instances may not know them, so nothing waits for their tasks. */
+    private final Set<String> due = ConcurrentHashMap.newKeySet();
+
+    /** The number of comparisons that the tasks of this instance have yet to finish. */
+    private final AtomicInteger comparing = new AtomicInteger();
+
     private volatile long readNs = System.nanoTime();
 
     /**
@@ -54,6 +65,22 @@ public final class Fills {
         steps.stream().flatMap(Fill::keys).forEach(open::add);
     }
 
+    /** Returns a copy that ends with steps of the kind {@link FillStep.Kind#COMPARE}, for the tasks with some keys. */
+    public Fills withComparisons(String definitionsTopic, List<Fill> comparisons, Set<String> dueKeys) {
+        Fills all = new Fills(
+                definitionsTopic,
+                Stream.concat(steps.stream(), comparisons.stream()).toList());
+        all.open.retainAll(open);
+        all.due.addAll(dueKeys);
+        return all;
+    }
+
+    /** Lets {@link #areFinished} wait for a comparison of a task of this instance, until the returned action is run. */
+    public Runnable beginComparison() {
+        comparing.incrementAndGet();
+        return comparing::decrementAndGet;
+    }
+
     /** Returns the steps in the order in which they must run. */
     public List<Fill> steps() {
         return steps;
@@ -61,20 +88,21 @@ public final class Fills {
 
     /** Returns false if the step of a task is known to be finished. */
     public boolean isOpen(String key) {
-        return open.contains(key);
+        return open.contains(key) || due.contains(key);
     }
 
     public void onFinished(String key) {
         open.remove(key);
+        due.remove(key);
     }
 
-    /** Returns true if the tasks of all instances have finished all steps. */
+    /** Returns true if the tasks of all instances have filled their stores, and those of this instance have compared theirs. */
     public boolean areFinished(LogClient logClient) {
         if (!open.isEmpty() && System.nanoTime() - readNs > READ_INTERVAL_NS) {
             readNs = System.nanoTime();
             read(logClient);
         }
-        return open.isEmpty();
+        return open.isEmpty() && comparing.get() == 0;
     }
 
     /** Returns the progress by key. Waits for the open transactions of other threads, which hide later commits. */

@@ -11,6 +11,7 @@ import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.input.TimeSlice;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OutOfRangePolicy;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.InputLags;
@@ -258,7 +259,7 @@ public final class GlobalStores implements AutoCloseable {
     /**
      * Returns the offset from which each partition has to be read. A store is deleted and read from the beginning if
      * its offsets are no longer in the log, or if it was not updated for longer than the topic keeps deletions ({@code
-     * delete.retention.ms}).
+     * delete.retention.ms}). Rows that were deleted before the store has read them are reported.
      */
     private Map<TopicPartition, Long> offsets(FilledStore store, String topic, int partitions, long nowMs) {
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
@@ -267,12 +268,15 @@ public final class GlobalStores implements AutoCloseable {
             try (ChangelogReader log = logClient.changelog(topic, i)) {
                 long position = store.position(i);
                 long inStepMs = store.stores().inSyncMs(store.store());
+                if (position != StateBackend.NO_POSITION && store.hasSameTopic()) {
+                    countDeleted(new TopicPartition(topic, i), position, log.beginningOffset());
+                }
                 isTrusted &= position == StateBackend.NO_POSITION
                         || (position >= log.beginningOffset()
                                 && position <= log.endOffset()
                                 // A crash can leave the offsets of a store that has been discarded.
                                 && inStepMs != StateBackend.NO_TIME
-                                && (position == log.endOffset() || nowMs - inStepMs < log.deleteRetentionMs()));
+                                && (position == log.endOffset() || nowMs - inStepMs < log.deleteRetentionMs() || !isCompacted(topic)));
                 offsets.put(new TopicPartition(topic, i), Math.max(position, log.beginningOffset()));
                 if (log.endOffset() > Math.max(position, log.beginningOffset())) {
                     unreachedEnds.put(new TopicPartition(topic, i), log.endOffset());
@@ -291,6 +295,33 @@ public final class GlobalStores implements AutoCloseable {
             }
         }
         return offsets;
+    }
+
+    private boolean isCompacted(String topic) {
+        return logClient
+                .topicSettings(topic)
+                .getOrDefault("cleanup.policy", "compact")
+                .contains("compact");
+    }
+
+    /** Reports the offsets that a store passes over, unless their topic keeps the last record of each key. */
+    private void countDeleted(TopicPartition partition, long from, long to) {
+        if (from < to && !logClient.keepsRows(partition.topic())) {
+            topology.globals().stream()
+                    .map(subTopology -> subTopology.sources().get(0))
+                    .filter(source -> source.topics().contains(partition.topic()))
+                    .forEach(source -> metrics.drops()
+                            .addDeleted(source.name(), topology.nodeLabel(source.name()), partition, from, to));
+        }
+    }
+
+    /** Returns the policy for the source that fills the stores. It passes over deleted records, and reports them. */
+    OutOfRangePolicy outOfRange() {
+        return (partition, position, truncatedAt) -> {
+            long next = OutOfRangePolicy.skippingDeleted(logClient).continueAt(partition, position, truncatedAt);
+            countDeleted(partition, position, next);
+            return next;
+        };
     }
 
     /** Returns true if one of the stores is filled from the topic. */

@@ -63,6 +63,7 @@ public final class GlobalStreamThread {
         Throwable failure = null;
         try (RecordSource opened = sources.get()) {
             source = opened;
+            opened.setOutOfRangePolicy(stores.outOfRange());
             Map<TopicPartition, Long> offsets = stores.open(clock.millis());
             offsets.forEach(opened::assign);
             Set<TopicPartition> assigned = new HashSet<>(offsets.keySet());

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.input.RecordQueue;
 import io.splashdam.streams.engine.log.Fills;
@@ -13,22 +12,18 @@ import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.topology.FillStep;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills the new stores of an engine's tasks, one step and one task at a time (ADR 133). The engine processes no input
+ * Fills the new stores of an engine's tasks, and compares tables with their topics, one step and one task at a time (ADR 133). The engine processes no input
  * meanwhile, so the tables do not change while they are read. Owned by the engine's thread.
  */
 final class StoreFiller implements AutoCloseable {
@@ -89,7 +84,7 @@ final class StoreFiller implements AutoCloseable {
         Runnable reconnect = pass.task.fill().isolate(pass.step);
         boolean hasMore;
         do {
-            hasMore = pass.step.kind() == FillStep.Kind.INPUT ? pass.replay(start) : pass.scan(start);
+            hasMore = pass.advance(start);
             registry.localPartitions().drain();
         } while (hasMore
                 && registry.timeSlice().nowMs() < endMs
@@ -101,7 +96,7 @@ final class StoreFiller implements AutoCloseable {
             // Without a transaction, the progress could become durable before the rows.
             committer.commit();
         }
-        fills.write(registry.outputs(), pass.key, hasMore ? pass.position() : Fills.DONE, executor.nowMs());
+        fills.write(registry.outputs(), pass.key, pass.progress(hasMore), executor.nowMs());
         committer.commit();
         reconnect.run();
         if (!hasMore) {
@@ -123,7 +118,9 @@ final class StoreFiller implements AutoCloseable {
         private final List<Long> ends;
         private final Task task;
         private final String key;
-        private final List<Cursor> cursors = new ArrayList<>();
+        private final List<InputCursor> cursors = new ArrayList<>();
+        private final @Nullable TableComparison comparison;
+        private final Runnable endComparison;
         private @Nullable TableScan table;
 
         Pass(Fills.Fill fill, Task task, String key) {
@@ -131,6 +128,25 @@ final class StoreFiller implements AutoCloseable {
             this.ends = fill.ends();
             this.task = task;
             this.key = key;
+            boolean isComparison = step.kind() == FillStep.Kind.COMPARE;
+            this.comparison = isComparison ? new TableComparison(step, task, logClient) : null;
+            this.endComparison = isComparison ? fills.beginComparison() : () -> {};
+        }
+
+        /** Returns false if the step has nothing more to do. */
+        boolean advance(String start) {
+            if (comparison != null) {
+                return comparison.advance();
+            }
+            return step.kind() == FillStep.Kind.INPUT ? replay(start) : scan(start);
+        }
+
+        /** Returns the progress to commit. A comparison has none, because it begins again if it is interrupted or fails. */
+        String progress(boolean hasMore) {
+            if (comparison != null) {
+                return hasMore || comparison.hasFailed() ? Fills.DUE : Fills.DONE;
+            }
+            return hasMore ? position() : Fills.DONE;
         }
 
         boolean scan(String start) {
@@ -148,11 +164,11 @@ final class StoreFiller implements AutoCloseable {
             } else if (cursors.isEmpty() && queue != null) {
                 open(own, start.isEmpty() ? 0 : Long.parseLong(start), queue.position(), owner -> true);
             }
-            Cursor oldest;
+            InputCursor oldest;
             do {
                 oldest = cursors.stream()
-                        .filter(Cursor::hasNext)
-                        .min(Cursor.BY_TIME)
+                        .filter(InputCursor::hasNext)
+                        .min(InputCursor.BY_TIME)
                         .orElse(null);
             } while (oldest != null && oldest.forward());
             return oldest != null;
@@ -162,73 +178,19 @@ final class StoreFiller implements AutoCloseable {
             var partition = new TopicPartition(step.input(), number);
             TaskInput input = task.addSource(step.input());
             ObjLongConsumer<Row> target = (row, at) -> input.replay(row, partition, at, isWanted);
-            cursors.add(new Cursor(logClient.changelog(step.input(), number), offset, end, target));
+            cursors.add(new InputCursor(logClient.changelog(step.input(), number), offset, end, target));
         }
 
         String position() {
-            return table == null ? Long.toString(cursors.get(0).nextOffset) : table.position();
+            return table == null ? Long.toString(cursors.get(0).nextOffset()) : table.position();
         }
 
         void close() {
-            cursors.forEach(cursor -> cursor.reader.close());
-        }
-    }
-
-    /** Reads a partition record by record. */
-    private static final class Cursor implements ChangelogReader.RecordReceiver {
-        static final Comparator<Cursor> BY_TIME =
-                Comparator.comparingLong(cursor -> cursor.rows.element().timestampMs());
-
-        private final ChangelogReader reader;
-        private final long end;
-        private final ObjLongConsumer<Row> target;
-        private final List<Header> headers = new ArrayList<>();
-
-        // The rows have been read between these two offsets.
-        private final Deque<Row> rows = new ArrayDeque<>();
-        private long offset;
-        private long nextOffset;
-
-        Cursor(ChangelogReader reader, long start, long end, ObjLongConsumer<Row> target) {
-            this.reader = reader;
-            this.nextOffset = start;
-            this.end = Math.min(end, reader.endOffset());
-            this.target = target;
-        }
-
-        boolean hasNext() {
-            while (rows.isEmpty() && nextOffset < end) {
-                offset = Math.max(nextOffset, reader.beginningOffset());
-                nextOffset = offset < end ? reader.read(offset, end, this) : end;
+            cursors.forEach(InputCursor::close);
+            if (comparison != null) {
+                comparison.close();
+                endComparison.run();
             }
-            return !rows.isEmpty();
-        }
-
-        /** Forwards the next record. Returns false if it was the last of its batch. */
-        boolean forward() {
-            target.accept(rows.remove(), offset);
-            return !rows.isEmpty();
-        }
-
-        @Override
-        public boolean needsHeaders() {
-            return true;
-        }
-
-        @Override
-        public void acceptHeader(String name, byte @Nullable [] value) {
-            headers.add(new RecordHeader(name, value));
-        }
-
-        @Override
-        public void accept(
-                long timestampMs, byte[] keys, int keyAt, int keyLength, byte[] values, int valueAt, int valueLength) {
-            Row row = Row.reusable();
-            row.key().wrapBytes(Arrays.copyOfRange(keys, keyAt, keyAt + keyLength));
-            byte[] value = valueLength < 0 ? values : Arrays.copyOfRange(values, valueAt, valueAt + valueLength);
-            row.value().wrapBytes(value, 0, valueLength);
-            rows.add(row.reuse(timestampMs, List.copyOf(headers), null));
-            headers.clear();
         }
     }
 }

@@ -95,6 +95,17 @@ final class RecordDecoder {
         return row;
     }
 
+    /** Returns the key that {@link #decode} gives a record of a source topic, without reading the value. */
+    Field decodeKey(Row raw, RecordFormat format) {
+        Headers headers = format.usesHeaders() ? new RecordHeaders(raw.headers()) : null;
+        Field key = isEager ? deserialize(raw.key(), format.key(), headers) : raw.key();
+        if (rewritesKeys) {
+            key.get();
+        }
+        key.detectNull();
+        return key;
+    }
+
     private static void expectUnambiguousNumbers(Field value, Codec<?> codec) {
         try {
             if (value.length() >= 0) {

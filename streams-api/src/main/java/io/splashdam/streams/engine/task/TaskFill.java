@@ -1,9 +1,11 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.state.store.StateStores;
+import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.PassThrough;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.table.TableScan;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.topology.FillStep;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -50,7 +52,7 @@ public final class TaskFill {
     /** Keeps the rows of a step on its path, until the returned action is run. */
     public Runnable isolate(FillStep step) {
         List<String> path = step.path().stream().map(TopologyNode::name).toList();
-        List<Runnable> undo = step.kind() == FillStep.Kind.STREAM
+        List<Runnable> undo = step.kind() == FillStep.Kind.STREAM || step.kind() == FillStep.Kind.COMPARE
                 ? List.of()
                 : path.stream().map(node -> context.output(node).keepOnly(path)).toList();
         return () -> undo.forEach(Runnable::run);
@@ -58,16 +60,30 @@ public final class TaskFill {
 
     /** Opens the table of a step. Its failures are attributed to the node before the path. */
     public TableScan scan(FillStep step, String position) {
+        return new TableScan(contextOf(step), (TableScan.Table) step.table(), position);
+    }
+
+    /** Returns the codec of the keys that a {@link #scan} of a table with one store returns. */
+    public Codec<?> keyCodec(FillStep step) {
+        return contextOf(step).storeKeyCodec(step.table().keyStores().get(0));
+    }
+
+    private OperatorContext contextOf(FillStep step) {
         TableScan.Table table = (TableScan.Table) step.table();
-        List<String> parents = step.path().get(0).parents();
+        List<String> parents = receiver(step).parents();
         var reader = new ProcessorNode(
                 parents.get(0), parents, PassThrough.factory(), table.view().stores());
-        return new TableScan(context.of(reader, stores), table, position);
+        return context.of(reader, stores);
+    }
+
+    /** Returns the first node of the path that is not a source. */
+    private static TopologyNode receiver(FillStep step) {
+        return step.path().get(step.kind() == FillStep.Kind.COMPARE ? 1 : 0);
     }
 
     /** Passes a row of a {@link #scan} to the first node of the path. */
     public void forward(FillStep step, Row row) {
-        TopologyNode first = step.path().get(0);
+        TopologyNode first = receiver(step);
         context.output(first.parents().get(0))
                 .process(step.kind() == FillStep.Kind.CLEAR ? row.withValue(null) : row, first.name());
     }

@@ -370,6 +370,12 @@ public final class TaskInput {
         }
     }
 
+    /** Returns the key that the operators would get for a record. It is valid until the next record is read. */
+    public Field keyOf(Row bytes) {
+        raw.key().wrap(bytes.key().bytes(), bytes.key().at(), bytes.key().length(), format.key());
+        return decoder.decodeKey(raw.reuse(bytes.timestampMs(), PositionHeader.remove(bytes.headers()), origin), format);
+    }
+
     /**
      * Deserializes a record that a user has allowed to be skipped, so that no operator sees it if it is unreadable. This
      * cannot be decided when the record is read: a paused task has read it before the user decides.

@@ -33,7 +33,9 @@ public record FillStep(
         /** Passes the rows of a table to a repartitioning, and so to all operators behind it. */
         REPARTITION,
         /** Passes the rows of a table to {@code toStream}, and so to all operators behind it. */
-        STREAM
+        STREAM,
+        /** Deletes the rows of a table whose keys its compacted input no longer has (ADR 258). All later operators get the deletions. */
+        COMPARE
     }
 
     /**
@@ -62,6 +64,45 @@ public record FillStep(
         return steps;
     }
 
+    /** Returns a step of the kind {@link Kind#COMPARE} for each stored table whose rows all come from one input, with unchanged keys. */
+    public static List<FillStep> comparisons(ProcessorTopology topology) {
+        Map<String, FillStep> byTable = new LinkedHashMap<>();
+        for (TableUse use : topology.tableUses()) {
+            List<String> stores = use.table().keyStores();
+            for (SubTopology subTopology : topology.subTopologies()) {
+                List<TopologyNode> table = nodes(subTopology, use.path().subList(0, 1));
+                if (!table.isEmpty()
+                        && isTableSource(table.get(0))
+                        && stores.equals(List.of(use.store()))
+                        && topology.storeNames().contains(use.store())
+                        && isOnlyOfInput(topology, subTopology, table.get(0), use.store())) {
+                    List<TopologyNode> path =
+                            List.of(nodes(subTopology, table.get(0).parents()).get(0), table.get(0));
+                    byTable.putIfAbsent(use.store(), new FillStep(Kind.COMPARE, stores, subTopology, path, use.table()));
+                }
+            }
+        }
+        return List.copyOf(byTable.values());
+    }
+
+    /** A processor of the application may write any row to the stores that it is connected to. */
+    private static boolean isOnlyOfInput(
+            ProcessorTopology topology, SubTopology subTopology, TopologyNode table, String store) {
+        List<TopologyNode> parents = nodes(subTopology, table.parents());
+        return parents.size() == 1
+                && isOfOneInput(topology, parents.get(0))
+                && subTopology.nodes().stream()
+                        .noneMatch(node -> node instanceof ProcessorNode user
+                                && user.operator().isCustom()
+                                && user.stores().contains(store));
+    }
+
+    private static boolean isOfOneInput(ProcessorTopology topology, TopologyNode node) {
+        return node instanceof SourceNode source
+                && source.asDeclared().topics().size() == 1
+                && !topology.isRepartition(source.asDeclared().topics().get(0));
+    }
+
     private static Stream<FillStep> of(ProcessorTopology topology, SubTopology subTopology, List<TableUse> uses) {
         TableUse use = uses.get(0);
         List<TopologyNode> path = nodes(subTopology, use.path());
@@ -78,9 +119,7 @@ public record FillStep(
         }
         // The table is read from a stream, or mapped from such a table without a store.
         List<TopologyNode> fromInput = nodes(subTopology, Reachable.from(use.path(), subTopology::parentsOf));
-        boolean isOfInput = fromInput.get(0) instanceof SourceNode source
-                && source.asDeclared().topics().size() == 1
-                && !topology.isRepartition(source.asDeclared().topics().get(0))
+        boolean isOfInput = isOfOneInput(topology, fromInput.get(0))
                 && fromInput.stream().filter(FillStep::isTableSource).toList().equals(fromInput.subList(1, 2))
                 && fromInput.stream()
                         .allMatch(node -> !(node instanceof ProcessorNode own) || stores.containsAll(own.stores()));
@@ -102,7 +141,7 @@ public record FillStep(
         return node instanceof ProcessorNode processor && processor.operator().isTableSource();
     }
 
-    /** Returns the topic that a step of the kind {@link Kind#INPUT} reads. */
+    /** Returns the topic that a step of the kind {@link Kind#INPUT} or {@link Kind#COMPARE} reads. */
     public String input() {
         return ((SourceNode) path.get(0)).asDeclared().topics().get(0);
     }
