@@ -44,6 +44,11 @@ record EmbeddedHost(Splashdam splashdam) implements HostBroker, ConsoleHost {
     }
 
     @Override
+    public @Nullable String admitInput(long bytes) {
+        return Broker.of(splashdam).directory().writeOutage().admitInput(bytes);
+    }
+
+    @Override
     public HttpUsers readersOf(String group) {
         return Broker.of(splashdam).client().readersOf(group);
     }

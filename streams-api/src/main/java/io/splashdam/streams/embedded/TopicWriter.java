@@ -3,9 +3,11 @@ package io.splashdam.streams.embedded;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.ErrorCode;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.config.TopicConfig;
 import io.splashdam.broker.local.LocalClient;
+import io.splashdam.broker.local.LocalException;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.streams.engine.kafka.AtomicProducer;
 import io.splashdam.streams.engine.serde.RegistryBinding.Role;
@@ -233,6 +235,10 @@ public final class TopicWriter<K, V> implements AutoCloseable {
             }
             var group = new RecordGroup();
             records.forEach(group::add);
+            String refusal = broker.directory().writeOutage().admitInput(group.bytes());
+            if (refusal != null) {
+                throw new LocalException(ErrorCode.KAFKA_STORAGE_ERROR, refusal);
+            }
             return group.appendAtomically(broker.client());
         });
     }

@@ -35,6 +35,11 @@ public enum AppendRule {
         return this != ACKS_LEADER && this != COPY;
     }
 
+    /** Returns whether the batches have new records, and are neither markers nor copies. */
+    public boolean addsRecords() {
+        return this != MARKER && this != MARKER_V2 && this != COPY;
+    }
+
     boolean isVerified() {
         return this == VERIFIED || this == VERIFIED_V2;
     }

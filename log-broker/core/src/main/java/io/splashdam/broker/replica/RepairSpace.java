@@ -2,6 +2,7 @@ package io.splashdam.broker.replica;
 
 import io.splashdam.broker.log.PartitionLog;
 import io.splashdam.broker.log.directory.LogDirectory;
+import io.splashdam.broker.log.journal.Headroom;
 import io.splashdam.broker.log.segment.AsideFiles;
 import io.splashdam.broker.partition.Partition;
 import java.io.IOException;
@@ -19,12 +20,6 @@ import java.util.function.Predicate;
  * <p>Fetchers call {@link #tryTake}, so the lock of this object is never held while the disk is used.
  */
 final class RepairSpace {
-
-    /** A repair leaves this part of the disk to other writes, but not more than {@link #MAX_MARGIN_BYTES}. */
-    private static final double MARGIN = 0.05;
-
-    private static final long MAX_MARGIN_BYTES = 1L << 30;
-
     private final LogDirectory directory;
     private final Predicate<Partition> hasTwoOtherCopies;
 
@@ -61,7 +56,7 @@ final class RepairSpace {
         try {
             if (!unsound.isEmpty()) {
                 long totalBytes = directory.disk().space().totalBytes();
-                long marginBytes = Math.min(MAX_MARGIN_BYTES, (long) (MARGIN * totalBytes));
+                long marginBytes = Headroom.marginBytes(totalBytes);
                 for (Partition each : unsound) {
                     long neededBytes = marginBytes + refused.getOrDefault(each.log(), 0);
                     if (!each.log().damage().isDamaged() && release(each, neededBytes)) {

@@ -1,6 +1,7 @@
 package io.splashdam.broker.ring;
 
 import io.splashdam.broker.cluster.ErrorCode;
+import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.limit.Owner;
 import io.splashdam.broker.log.WrittenBatches;
 import io.splashdam.broker.log.directory.LogDirectory;
@@ -85,6 +86,11 @@ final class AppendStage {
             request.fail(ErrorCode.KAFKA_STORAGE_ERROR, NO_JOURNAL_SPACE);
             return;
         }
+        String refusal = isInput(partition, rule) ? directory.writeOutage().admitInput(bytes) : null;
+        if (refusal != null) {
+            request.fail(ErrorCode.KAFKA_STORAGE_ERROR, refusal);
+            return;
+        }
         // The log of a closed partition belongs to another thread, so the caller must not inspect it.
         ErrorCode unmet = partition.isClosed() ? ErrorCode.NONE : request.checkPrecondition();
         if (!unmet.isNone()) {
@@ -103,6 +109,11 @@ final class AppendStage {
             case DUPLICATE -> gathered.add(new Gathered(partition, request));
             case STAGED -> gather(partition, bytes, request);
         }
+    }
+
+    /** Coordinators and followers continue on a nearly full disk, so that readers can commit and transactions can end. */
+    private static boolean isInput(Partition partition, AppendRule rule) {
+        return rule.addsRecords() && !TopicImage.isInternal(partition.log().id().topic());
     }
 
     private void gather(Partition partition, int bytes, RingRequest.OfAppend request) {

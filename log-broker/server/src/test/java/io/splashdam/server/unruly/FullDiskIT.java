@@ -85,8 +85,12 @@ class FullDiskIT {
                 sent = fill(producer);
                 assertThatThrownBy(() -> send(producer)).hasCauseInstanceOf(KafkaStorageException.class);
                 assertThat(count(bootstrap)).isEqualTo(sent);
+                // A twentieth of the disk is 1.2 MiB.
+                assertThat(directory.toFile().getUsableSpace()).isGreaterThan(1 << 20);
                 assertThat(run("mount", "-o", "remount,size=32m", directory.toString()))
                         .isTrue();
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> Broker.of(splashdam).status().isReady());
                 send(producer);
                 sent++;
                 assertThat(count(bootstrap)).isEqualTo(sent);
@@ -114,7 +118,7 @@ class FullDiskIT {
             fill(producer);
 
             assertThat(page(splashdam, "/ready").statusCode()).isEqualTo(503);
-            assertThat(page(splashdam, "/ready").body()).contains("writes.refused", "No space left on device");
+            assertThat(page(splashdam, "/ready").body()).contains("writes.refused", "No space left");
             assertThat(page(splashdam, "/health").statusCode()).isEqualTo(200);
             assertThat(page(splashdam, "/metrics").body())
                     .contains("splashdam_ready 0", "splashdam_healthy 1", "{problem=\"writes.refused\"} 1");

@@ -9,6 +9,7 @@ import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
@@ -270,6 +271,12 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         String idNow = logClient.topicId(topic);
         if (!idNow.isEmpty() && !idNow.equals(topicId)) {
             throw new RetriableFailure("topic " + topic + " was deleted and created again", null);
+        }
+        // An embedded broker cannot tell these records from the results of applications, which continue.
+        HostBroker host = pendingBytes == 0 ? null : logClient.host();
+        String refusal = host == null ? null : host.admitInput(pendingBytes);
+        if (refusal != null) {
+            throw new RetriableFailure(refusal, null);
         }
         OutputTransaction current = transaction();
         Map<String, String> advanced = offsets.advanced();

@@ -18,6 +18,11 @@ public interface HostBroker {
         return null;
     }
 
+    /** Accounts for new records of a source. Returns why they must wait for free space on the disk, or null if they may be written. */
+    default @Nullable String admitInput(long bytes) {
+        return null;
+    }
+
     /** Returns the users with READ on a group. Clients may need a login even if the nodes do not. */
     HttpUsers readersOf(String group);
 

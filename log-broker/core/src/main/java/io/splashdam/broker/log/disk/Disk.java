@@ -85,6 +85,12 @@ public interface Disk extends AutoCloseable {
                 : root.toFile().getUsableSpace();
     }
 
+    /** Returns the size of the file system, or 0 if it is not known. Like {@link #usableBytes}, this opens no file. */
+    default long totalBytes() {
+        Path root = root();
+        return root == null ? 0 : root.toFile().getTotalSpace();
+    }
+
     /** Returns whether forced bytes survive the end of the process. If not, no journal is written. */
     default boolean isDurable() {
         return true;

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Tracks whether the data directory temporarily rejects writes, because the disk is full, a quota is used up, or the
  * process has no file descriptor left. Thread-safe.
  *
- * <p>This state begins with the first write that fails. It ends when a test file can be written, because clients may
+ * <p>This state begins with the first write that fails, or when new input has reached its {@link Headroom}. It ends when a test file can be written, because clients may
  * have stopped sending by then. Only the beginning and the end are logged. If writes fail again soon after a successful
  * test, the interval until the next test doubles.
  *
@@ -34,6 +34,8 @@ public final class WriteOutage {
 
     private final Disk disk;
     private final @Nullable Headroom headroom;
+    private final Headroom ofInput;
+    private volatile @Nullable String refusalOfInput;
     private volatile Runnable onBegin = () -> {};
     private volatile @Nullable String reason;
 
@@ -41,12 +43,14 @@ public final class WriteOutage {
     private long nowMs;
     private long testAtMs;
     private long endedMs;
+    private long refusedBytes;
     private long pauseMs = MIN_PAUSE_MS;
 
-    /** Creates the state of a disk that currently accepts writes. A single node has no headroom. */
+    /** Creates the state of a disk that currently accepts writes. A single node has no headroom besides that of new input. */
     public WriteOutage(Disk disk, @Nullable Headroom headroom) {
         this.disk = disk;
         this.headroom = headroom;
+        this.ofInput = Headroom.ofInput(disk);
     }
 
     /** Throws if records of this size would use the {@link Headroom}. */
@@ -54,6 +58,35 @@ public final class WriteOutage {
         if (headroom != null) {
             headroom.take(bytes);
         }
+    }
+
+    /**
+     * Accounts for records of a producer or a source. Returns why they must wait, or null if they may be written. After a refusal, all
+     * input waits until this state ends, so that a small batch cannot overtake a large one.
+     */
+    public @Nullable String admitInput(long bytes) {
+        String refusal = refusalOfInput;
+        if (refusal != null) {
+            return refusal;
+        }
+        try {
+            ofInput.take(bytes);
+            return null;
+        } catch (IOException e) {
+            return refuseInput(bytes, e);
+        }
+    }
+
+    private String refuseInput(long bytes, IOException cause) {
+        String refusal = "the disk of " + disk + " is nearly full (" + cause.getMessage()
+                + "); free some space, or limit the retention";
+        begin("new input", cause);
+        synchronized (this) {
+            // Only the end of this state lifts a refusal, and a test may just have ended it.
+            refusalOfInput = reason == null ? null : refusal;
+            refusedBytes = bytes;
+        }
+        return refusal;
     }
 
     /** Returns how many bytes records may use before they are rejected. */
@@ -101,11 +134,14 @@ public final class WriteOutage {
         }
         try {
             requireSpace(TEST_BYTES);
+            ofInput.take(TEST_BYTES + refusedBytes);
             writeTestFile();
         } catch (IOException e) {
             testAtMs = nowMs + pauseMs;
             return;
         }
+        refusalOfInput = null;
+        refusedBytes = 0;
         reason = null;
         endedMs = nowMs;
         keepReserve();

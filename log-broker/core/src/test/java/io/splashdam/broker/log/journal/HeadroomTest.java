@@ -11,7 +11,7 @@ class HeadroomTest {
     private static final long WRITE = 100_000;
 
     private long usable = 100 << 20;
-    private final Headroom headroom = new Headroom(() -> usable, KEPT);
+    private final Headroom headroom = new Headroom(() -> usable, () -> KEPT, "for a test");
 
     @Test
     void writesStopAtTheHeadroomAndResumeWhenSpaceIsFreed() throws IOException {
@@ -20,6 +20,12 @@ class HeadroomTest {
 
         usable += WRITE;
         headroom.take(WRITE);
+    }
+
+    @Test
+    void newInputLeavesATwentiethOfTheDiskButAtMostOneGibibyte() {
+        assertThat(Headroom.marginBytes(10L << 30)).isEqualTo(512 << 20);
+        assertThat(Headroom.marginBytes(100L << 30)).isEqualTo(1 << 30);
     }
 
     private void fill() throws IOException {
