@@ -9,6 +9,12 @@ import io.splashdam.app.Main;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.KafkaProcess;
+import io.splashdam.streams.KafkaStreams;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +29,10 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -126,7 +135,7 @@ class ExpiredOffsetsIT {
 
     @Test
     @Tag("soak")
-    void onApacheKafkaOffsetsLastWhileThePipelineRunsAndTheirExpiryIsNoticed() throws Exception {
+    void onApacheKafkaOffsetsLastWhileThePipelineRunsAndAreRestoredAfterTheirExpiry() throws Exception {
         try (KafkaProcess kafka = KafkaProcess.start(
                         Files.createDirectory(temp.resolve("kafka")),
                         "offsets.retention.minutes=1",
@@ -144,8 +153,70 @@ class ExpiredOffsetsIT {
                 pipeline.waitFor();
             }
             awaitExpiry(admin);
-            followAdvice(kafka.bootstrap(), admin);
+            assertThat(offsets(admin, "sums-a")).isEmpty();
+            assertThat(offsets(admin, "sums-web")).isEmpty();
+            assertContinues(kafka.bootstrap());
         }
+    }
+
+    /** A deletion leaves the same as an expiry, which would take a minute. */
+    @Test
+    @Tag("soak")
+    void onApacheKafkaAnOrderlyStopKeepsTheOffsetsUntilTheNextStart() throws Exception {
+        try (KafkaProcess kafka = startKafka();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap()))) {
+            List<String> groups = List.of("sums-a", "sums-web", "sums-out");
+            assertThat(run(kafka.bootstrap()).exitCode()).isZero();
+            admin.deleteConsumerGroups(groups).all().get();
+            assertContinues(kafka.bootstrap());
+
+            // The copy is outdated as soon as the pipeline has gone on.
+            TestPipelines.appendMinutes(temp, 2, 3);
+            Process pipeline = start(kafka.bootstrap());
+            try {
+                await().atMost(Duration.ofMinutes(2)).until(() -> received.size() == 30);
+            } finally {
+                pipeline.destroyForcibly().waitFor();
+            }
+            await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> {
+                admin.deleteConsumerGroups(List.of("sums-a")).all().get();
+                return true;
+            });
+            assertThat(run(kafka.bootstrap()).err()).contains("Group sums-a has no committed offset");
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void onApacheKafkaAnApplicationWithoutAPipelineKeepsItsOffsetsToo() throws Exception {
+        try (KafkaProcess kafka = startKafka();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", kafka.bootstrap()));
+                var producer = new KafkaProducer<>(
+                        Map.of("bootstrap.servers", kafka.bootstrap()),
+                        new StringSerializer(),
+                        new StringSerializer())) {
+            for (long count = 1; count <= 2; count++) {
+                producer.send(new ProducerRecord<>("visits", "home", "ann")).get();
+                var builder = new StreamsBuilder();
+                builder.stream("visits", Consumed.of(String.class)).groupByKey().count(Materialized.as("counts"));
+                var config = StreamsConfig.of("pages").with("state.dir", temp.resolve("state"));
+                try (var app =
+                        new KafkaStreams(builder.build(), config, LogConnection.to(kafka.bootstrap(), Map.of()))) {
+                    app.start();
+                    assertThat(app.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+                    assertThat(app.store("counts").get("home")).isEqualTo(count);
+                }
+                admin.deleteConsumerGroups(List.of("pages")).all().get();
+            }
+        }
+    }
+
+    private KafkaProcess startKafka() throws Exception {
+        return KafkaProcess.start(
+                Files.createDirectory(temp.resolve("kafka")),
+                "group.initial.rebalance.delay.ms=0",
+                "offsets.topic.num.partitions=1",
+                "transaction.state.log.num.partitions=1");
     }
 
     /** Waits until an offset that is committed now has expired. */
@@ -180,10 +251,15 @@ class ExpiredOffsetsIT {
                     (advice.group(1).replace(" N ", " " + end + " ") + " --bootstrap " + bootstrap).split(" "));
             assertThat(set.exitCode()).as(set.err()).isZero();
         }
+        assertContinues(bootstrap);
+    }
+
+    private void assertContinues(String bootstrap) throws IOException {
         TestPipelines.appendMinutes(temp, 1, 2);
 
-        assertThat(run(bootstrap).exitCode()).isZero();
+        CommandRun continued = run(bootstrap);
 
+        assertThat(continued.exitCode()).as(continued.err()).isZero();
         assertThat(received).isEqualTo(Files.readAllLines(temp.resolve("in.json")));
         assertThat(TestPipelines.results(temp)).containsExactlyInAnyOrderElementsOf(received);
     }

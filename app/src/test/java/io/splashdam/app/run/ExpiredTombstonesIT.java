@@ -11,8 +11,11 @@ import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
+import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.serde.JsonSerde;
 import io.splashdam.streams.state.Stores;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -28,6 +31,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +46,8 @@ class ExpiredTombstonesIT {
 
     private String bootstrap;
     private long timeMs;
+
+    record Customer(String name) {}
 
     @Test
     void ourBrokerKeepsTheTombstone() throws Exception {
@@ -61,6 +67,11 @@ class ExpiredTombstonesIT {
             deleteDuringAStop(2, true, () -> assertCounts(2));
 
             assertCounts(1);
+            try (var log = LogConnection.to(bootstrap, Map.of()).unwrap(LogClient.class)) {
+                assertThat(CompactedTopic.read(log, "shop-store-definitions"))
+                        .containsEntry("@fill/rows/COMPARE/0", "next=done")
+                        .containsEntry("@fill/rows/COMPARE/1", "next=done");
+            }
             assertCounts(1);
         }
     }
@@ -140,19 +151,27 @@ class ExpiredTombstonesIT {
 
     private ProducerRecord<String, String> row(int partition, String name, String city) {
         timeMs += 1_000;
-        return new ProducerRecord<>("customers", partition, timeMs, name, city);
+        return new ProducerRecord<>("customers", partition, timeMs, json(name), city);
+    }
+
+    /** A store with keys of the type {@link Customer} has other bytes than these. */
+    private static String json(String name) {
+        return "{ \"name\": \"" + name + "\" }";
     }
 
     private void assertCounts(long inRome) {
         var builder = new StreamsBuilder();
         builder.withTypes(ExpiredTombstonesIT.class);
-        builder.table("customers", Consumed.of(String.class), Materialized.as("rows"))
-                .groupBy((name, city) -> KeyValue.pair(city, name))
+        builder.table(
+                        "customers",
+                        Consumed.with(JsonSerde.of(Customer.class), Serdes.String()),
+                        Materialized.as("rows"))
+                .groupBy((customer, city) -> KeyValue.pair(city, customer.name()))
                 .count(Materialized.as("counts"));
         String logged = run("shop", builder, app -> {
             assertThat(app.store("counts").get("Rome")).isEqualTo(inRome);
-            assertThat(app.store("rows").get("eve")).isEqualTo("Rome");
-            assertThat(app.store("rows").get("cid")).isEqualTo("Bern");
+            assertThat(app.store("rows").get(new Customer("eve"))).isEqualTo("Rome");
+            assertThat(app.store("rows").get(new Customer("cid"))).isEqualTo("Bern");
         });
         assertThat(logged).doesNotContain("may keep deleted rows");
     }
@@ -160,7 +179,7 @@ class ExpiredTombstonesIT {
     /** Sends an order of Ann, and joins it with a versioned table. */
     private void assertOrders(long joined) {
         try (var producer = producer()) {
-            producer.send(new ProducerRecord<>("orders", 0, timeMs + 500, "ann", "tea"));
+            producer.send(new ProducerRecord<>("orders", 0, timeMs + 500, json("ann"), "tea"));
         }
         var builder = new StreamsBuilder();
         builder.withTypes(ExpiredTombstonesIT.class);
@@ -173,7 +192,7 @@ class ExpiredTombstonesIT {
                 .groupByKey()
                 .count(Materialized.as("counts"));
         run("orders", builder, app -> {
-            assertThat(app.store("counts").get("ann")).isEqualTo(joined);
+            assertThat(app.store("counts").get(json("ann"))).isEqualTo(joined);
             assertThat(app.droppedRecords()).isEmpty();
         });
     }
@@ -185,8 +204,10 @@ class ExpiredTombstonesIT {
         builder.stream("customers", Consumed.of(String.class))
                 .selectKey((name, city) -> name + "!")
                 .toTable(Materialized.as("rows"));
-        return run("mapped", builder, app -> assertThat(app.store("rows").get("eve!"))
-                .isEqualTo("Rome"));
+        return run(
+                "mapped",
+                builder,
+                app -> assertThat(app.store("rows").get(json("eve") + "!")).isEqualTo("Rome"));
     }
 
     /** Returns what the application has logged. */

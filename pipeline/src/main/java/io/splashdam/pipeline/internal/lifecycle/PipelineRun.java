@@ -220,6 +220,7 @@ public final class PipelineRun implements AutoCloseable {
             instance.leaveFailureToCaller();
         }
         PipelineMigration.runIfDue(instance);
+        instance.restoreOffsets(true);
         instance.logCopy().expectPermitted();
         instance.openServers();
         RescaleForThreads.apply(instance);

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.internal.recalculate;
 
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.provenance.Cause;
@@ -98,7 +99,7 @@ public final class CheckedStart {
     }
 
     /**
-     * Records where the unread partitions begin, and a loss if the first records of an application have been deleted since the last
+     * Records where the unread partitions begin, and a loss if the first records of an application or a plugin have been deleted since the last
      * call. Called when all parts are open, before any record flows.
      */
     public void recordFirstOffsets() {
@@ -112,6 +113,13 @@ public final class CheckedStart {
                 if (!next.equals(next.keeping(earlier))) {
                     losses.recordDeleted(part);
                 }
+            } else if (part.isSink() && part instanceof PluginDefinition) {
+                var input = new PluginInput(part, records.pipelineId(), logClient);
+                if (input.hasLostRecords(earlier)) {
+                    losses.recordDeleted(part);
+                }
+                next = input.firstUnread();
+                instance.afterStop(this::recordFirstOffsetsAtStop);
             } else if (replacements.containsKey(part.key())) {
                 // The sink compares them itself, because it begins to read much later.
                 next = earlier.next(part, Map.of(), logClient).keeping(earlier);
@@ -123,6 +131,16 @@ public final class CheckedStart {
             }
         }
         stored.write();
+    }
+
+    private void recordFirstOffsetsAtStop() {
+        try {
+            if (instance.logClient().isReachable()) {
+                recordFirstOffsets();
+            }
+        } catch (RuntimeException e) {
+            log.warn("The stop cannot record how far the plugins have read: {}", e.getMessage());
+        }
     }
 
     /** Returns true if a recalculation has left input whose results must not be sent again. */

@@ -56,7 +56,7 @@ public record FirstOffsets(Map<String, Long> offsets) {
         return new FirstOffsets(all);
     }
 
-    private static String key(String topicId, TopicPartition partition) {
+    static String key(String topicId, TopicPartition partition) {
         return topicId + "/" + partition.partition();
     }
 

@@ -89,6 +89,7 @@ public final class ResultChecks {
 
     private Recalculation recalculate(
             PipelineInstance instance, Function<Review, RecalculationPlan> planner, Choices choices) {
+        instance.restoreOffsets(true);
         TakeOver takeOver = reviewing(instance, reviewer -> new TakeOver(instance, choices.takenOver()));
         Set<String> all = choices.allowed();
         Recalculation result = reviewing(instance, reviewer -> {
@@ -116,6 +117,7 @@ public final class ResultChecks {
 
     /** Keeps the results, and returns the differences that are no longer reported. */
     public List<Difference> accept(PipelineInstance instance) {
+        instance.restoreOffsets(true);
         return reviewing(instance, reviewer -> {
             List<Difference> ofCopy = instance.logCopy().accept();
             if (!ofCopy.isEmpty()) {
@@ -267,6 +269,7 @@ public final class ResultChecks {
 
     private <T> T reviewing(PipelineInstance instance, Action<T> action) {
         PipelineMigration.runIfDue(instance);
+        instance.restoreOffsets(false);
         try (Reviewer reviewer = new Reviewer(instance, fingerprints)) {
             return action.apply(reviewer);
         } catch (InterruptedException e) {

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.ResetReport;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.GroupOffsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -19,6 +20,7 @@ public interface Operation {
 
     /** Runs on the connection of a run that has not started, or that has been closed. */
     default ResetReport onPipeline(PipelineInstance instance, Duration timeout, Consumer<String> progress) {
+        instance.restoreOffsets(!isDryRun());
         // A consumer waits for its last fetch when it is closed.
         try (LogClient log = instance.logClient().withSettings(Map.of("fetch.max.wait.ms", 10))) {
             return run(Request.of(log, instance.definition(), timeout, progress));
@@ -30,6 +32,13 @@ public interface Operation {
     /** Runs on an application whose topology is unknown. */
     default ResetReport onApplication(
             LogClient log, String id, Path stateDirectory, Duration timeout, Consumer<String> progress) {
-        return run(Request.of(log, id, stateDirectory, timeout, progress));
+        var copies = new GroupOffsets.Copies(log);
+        copies.addApplication(id);
+        copies.restore(!isDryRun());
+        try {
+            return run(Request.of(log, id, stateDirectory, timeout, progress));
+        } finally {
+            copies.save();
+        }
     }
 }

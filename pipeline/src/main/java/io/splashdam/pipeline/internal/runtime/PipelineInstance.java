@@ -21,6 +21,7 @@ import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.GroupOffsets;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -81,11 +82,15 @@ public final class PipelineInstance implements AutoCloseable {
 
     private final TopicExpiry expiry;
 
+    private final GroupOffsets.Copies offsetCopies;
+
     private final Plugins plugins = new Plugins(this);
 
     private final HttpServers servers = new HttpServers();
 
     private volatile boolean isClosed;
+
+    private volatile Runnable afterStop = () -> {};
 
     /** The {@link System#nanoTime} from which the sources may have copied what happened during the stop. Null until all records flow. */
     private volatile @Nullable Long flowingFromNs;
@@ -121,8 +126,22 @@ public final class PipelineInstance implements AutoCloseable {
         this.connectors = new ConnectRunner(parts.id(), limitedLog(), registry);
         this.paused = new PausedParts(parts, logClient, definition.settings().skip(), InstantSource.system());
         this.expiry = new TopicExpiry(parts, logClient, InstantSource.system());
+        this.offsetCopies = new GroupOffsets.Copies(logClient);
+        parts.parts().forEach(this::addOffsetCopy);
         connectors.onChange(signals::onChange);
         apps.forEach(app -> app.describeInput(this::isInputComplete, paused::isService));
+    }
+
+    private void addOffsetCopy(Part part) {
+        String group = part.group(parts.id());
+        if (part.isApplication()) {
+            offsetCopies.addApplication(group);
+        } else if (part.isSink()) {
+            offsetCopies.addSink(
+                    group,
+                    part.sink() == null ? group : group + "-sink",
+                    records().topic());
+        }
     }
 
     /** Returns true if the sources have copied all that has happened, so that timers may fire. Called by the stream threads. */
@@ -200,6 +219,24 @@ public final class PipelineInstance implements AutoCloseable {
     }
 
     // ---------------------------------------------------------------- the steps
+
+    /**
+     * Gives the parts back the offsets that have expired since their last stop. Must precede each use of the offsets.
+     *
+     * @param mayChange true if the parts start, or the caller may set their offsets
+     */
+    public void restoreOffsets(boolean mayChange) {
+        try {
+            offsetCopies.restore(mayChange);
+        } catch (RuntimeException e) {
+            throw Failures.convert(e);
+        }
+    }
+
+    /** Sets an action that runs when all parts have stopped, and the log is still open. It must not throw. */
+    public void afterStop(Runnable action) {
+        afterStop = action;
+    }
 
     public void openServers() {
         servers.open(definition, this, connection);
@@ -478,6 +515,8 @@ public final class PipelineInstance implements AutoCloseable {
             apps.forEach(app -> app.streams().close(Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime()))));
         } finally {
             connectors.close();
+            afterStop.run();
+            offsetCopies.save();
             // A log client opens its connections again if it is used after its application has closed it.
             apps.forEach(app -> app.logClient().close());
             logClient.close();

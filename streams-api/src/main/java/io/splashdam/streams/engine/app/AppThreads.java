@@ -11,10 +11,12 @@ import io.splashdam.streams.engine.localstate.TaskDatabases;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.HostTasks;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OffsetCopy;
 import io.splashdam.streams.engine.monitor.AppMonitor;
 import io.splashdam.streams.engine.monitor.Looks;
 import io.splashdam.streams.engine.monitor.SlowFrames;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
+import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.plan.order.OrderPlan;
@@ -26,6 +28,7 @@ import io.splashdam.streams.engine.runtime.ThreadListener;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.errors.StreamsRebalancingException;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -60,6 +63,10 @@ public final class AppThreads {
     private final AppMonitor monitor;
     private final WaitWatch waits;
     private final LocalState localState;
+
+    /** Null in the replacement of Kafka Streams, which applies {@code auto.offset.reset} to expired offsets. */
+    private final @Nullable OffsetCopy offsetCopy;
+
     private volatile boolean isPaused;
     private volatile @Nullable TaskPlan taskPlan;
     private volatile @Nullable GroupLayout layout;
@@ -93,6 +100,9 @@ public final class AppThreads {
         this.restoreListener = restoreListener;
         this.server = server;
         this.localState = new LocalState(context);
+        String id = context.applicationId();
+        this.offsetCopy =
+                Profile.isKafkaStreams() ? null : new OffsetCopy(logClient, id, id, EngineConfig.definitionsTopic(id));
         this.waits = new WaitWatch(this, context, stuck);
     }
 
@@ -114,7 +124,9 @@ public final class AppThreads {
      */
     void prepare() {
         localState.deleteOutdatedStores();
-
+        if (offsetCopy != null) {
+            offsetCopy.restore();
+        }
         if (config.isOn("create.missing.topics")) {
             StartChecks.createMissingTopics(topology, config, logClient);
         }
@@ -129,6 +141,9 @@ public final class AppThreads {
         AppStores openStores = openStores(opened);
         if (!topology.globals().isEmpty()) {
             globalStreamThread = globalThread(openStores);
+        }
+        if (offsetCopy != null) {
+            offsetCopy.discard(context.clock().millis());
         }
         changes.record(context.clock().millis());
         planning.discovery().setInstance(processId());
@@ -469,6 +484,9 @@ public final class AppThreads {
         }
         if (election != null) {
             election.close();
+        }
+        if (isOrderly && offsetCopy != null) {
+            offsetCopy.save(context.clock().millis());
         }
         GlobalStores all = globals;
         if (all != null) {

@@ -112,6 +112,10 @@ public final class KnownPartitions {
             added.entrySet()
                     .removeIf(each -> each.getValue().isEmpty()
                             || each.getValue().equals(recorded().get(each.getKey())));
+            // An instance that has stopped while this one was starting may have left a copy, which is outdated now.
+            if (!recorded().getOrDefault(OffsetCopy.sealKey(group), "").isEmpty()) {
+                added.put(OffsetCopy.sealKey(group), "");
+            }
             if (!added.isEmpty()) {
                 CompactedTopic.write(logClient, group, topic, added, nowMs);
                 recorded().putAll(added);

@@ -5,10 +5,13 @@ import io.splashdam.streams.engine.commit.OffsetRenewal;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.log.OffsetCopy;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.TopicStamps;
+import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,5 +103,55 @@ public final class GroupOffsets {
     /** Returns the offsets to commit for a renewal, which are those of the topics that still exist. */
     public Map<TopicPartition, Long> renew(Map<TopicPartition, Long> positions, long nowMs) {
         return renewal.renew(positions, nowMs);
+    }
+
+    /** Holds the copies that keep the offsets of stopped applications and sinks beyond their expiry (ADR 258). Thread-safe. */
+    public static final class Copies {
+        private final LogClient logClient;
+        private final List<OffsetCopy> copies = new ArrayList<>();
+        private boolean isDiscarded;
+
+        public Copies(LogClient logClient) {
+            this.logClient = logClient;
+        }
+
+        public synchronized void addApplication(String id) {
+            copies.add(new OffsetCopy(logClient, id, id, EngineConfig.definitionsTopic(id)));
+        }
+
+        /** @param work the name of the sink's election or group */
+        public synchronized void addSink(String group, String work, String recordsTopic) {
+            copies.add(new OffsetCopy(logClient, group, work, recordsTopic));
+        }
+
+        /**
+         * Gives the groups their expired offsets back. Must precede each use of the offsets.
+         *
+         * @param mayChange true if the caller may change the offsets, which voids the copies until {@link #save}
+         */
+        public synchronized void restore(boolean mayChange) {
+            if (isDiscarded) {
+                return;
+            }
+            logClient.retain();
+            try (logClient) {
+                copies.forEach(OffsetCopy::restore);
+                if (mayChange) {
+                    copies.forEach(copy -> copy.discard(System.currentTimeMillis()));
+                    isDiscarded = true;
+                }
+            }
+        }
+
+        /** Replaces the copies that {@link #restore} has voided, except those of groups that run. */
+        public synchronized void save() {
+            if (isDiscarded) {
+                isDiscarded = false;
+                logClient.retain();
+                try (logClient) {
+                    copies.forEach(copy -> copy.save(System.currentTimeMillis()));
+                }
+            }
+        }
     }
 }

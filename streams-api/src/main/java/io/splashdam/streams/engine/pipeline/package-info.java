@@ -8,7 +8,7 @@
  *   a running application   ManagedApplication: controls it            ApplicationTotals: what it has done
  *                           SubTopologyOrder: which tasks finish first
  *   a stopped application   StoredApplication: its topics, commits and local stores
- *   a sink                  GroupOffsets: its committed offsets
+ *   a sink                  GroupOffsets: its committed offsets, and the copies that outlast their expiry
  * </pre>
  *
  * <p>No other package of the engine depends on this one. Each class names the thread that owns it.

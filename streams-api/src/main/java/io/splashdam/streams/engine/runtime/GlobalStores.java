@@ -276,7 +276,9 @@ public final class GlobalStores implements AutoCloseable {
                                 && position <= log.endOffset()
                                 // A crash can leave the offsets of a store that has been discarded.
                                 && inStepMs != StateBackend.NO_TIME
-                                && (position == log.endOffset() || nowMs - inStepMs < log.deleteRetentionMs() || !isCompacted(topic)));
+                                && (position == log.endOffset()
+                                        || nowMs - inStepMs < log.deleteRetentionMs()
+                                        || !isCompacted(topic)));
                 offsets.put(new TopicPartition(topic, i), Math.max(position, log.beginningOffset()));
                 if (log.endOffset() > Math.max(position, log.beginningOffset())) {
                     unreachedEnds.put(new TopicPartition(topic, i), log.endOffset());

@@ -373,7 +373,8 @@ public final class TaskInput {
     /** Returns the key that the operators would get for a record. It is valid until the next record is read. */
     public Field keyOf(Row bytes) {
         raw.key().wrap(bytes.key().bytes(), bytes.key().at(), bytes.key().length(), format.key());
-        return decoder.decodeKey(raw.reuse(bytes.timestampMs(), PositionHeader.remove(bytes.headers()), origin), format);
+        return decoder.decodeKey(
+                raw.reuse(bytes.timestampMs(), PositionHeader.remove(bytes.headers()), origin), format);
     }
 
     /**

@@ -78,7 +78,8 @@ public record FillStep(
                         && isOnlyOfInput(topology, subTopology, table.get(0), use.store())) {
                     List<TopologyNode> path =
                             List.of(nodes(subTopology, table.get(0).parents()).get(0), table.get(0));
-                    byTable.putIfAbsent(use.store(), new FillStep(Kind.COMPARE, stores, subTopology, path, use.table()));
+                    byTable.putIfAbsent(
+                            use.store(), new FillStep(Kind.COMPARE, stores, subTopology, path, use.table()));
                 }
             }
         }

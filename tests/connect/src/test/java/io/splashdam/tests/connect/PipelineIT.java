@@ -4,12 +4,19 @@ import static io.splashdam.tests.connect.Machine.command;
 import static io.splashdam.tests.connect.Machine.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Splashdam;
 import io.splashdam.server.SecuredBroker;
+import io.splashdam.streams.embedded.TopicWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +81,38 @@ class PipelineIT extends WithPlugins {
 
         machine.start("recalculate p.properties --embedded data --resend out").awaitExit(0);
         assertThat(machine.lines("lines")).containsExactly("c", "a", "b", "c");
+    }
+
+    @Test
+    @Tag("soak")
+    void aRunFailsIfUnreadInputOfASinkHasBeenDeleted() throws Exception {
+        String source = keys("source.own.", "type=log", "path=input", "topic=numbers");
+        machine.write("p.properties", source, SINK, "connect.offset.flush.interval.ms=100");
+        machine.write("input", "a");
+        machine.start(RUN).awaitExit(0);
+        // The sink has not committed the offset behind the marker of the source's transaction.
+        writeAndDeleteAll(List.of());
+        machine.start(RUN).awaitExit(0);
+
+        writeAndDeleteAll(List.of("b"));
+
+        assertThat(machine.start(RUN).awaitExit(1)).contains("sink.out: records were deleted before they were read");
+        machine.start("accept p.properties --embedded data").awaitExit(0);
+        machine.start(RUN).awaitExit(0);
+        assertThat(machine.lines("lines")).containsExactly("a");
+    }
+
+    private void writeAndDeleteAll(List<String> values) throws Exception {
+        try (Splashdam broker = Splashdam.open(machine.directory.resolve("data"));
+                var writer = TopicWriter.of(broker, "numbers", Serdes.String(), Serdes.String());
+                Admin admin = Admin.create(Map.of("bootstrap.servers", broker.listen(0)))) {
+            for (String value : values) {
+                writer.write("key", value).get();
+            }
+            admin.deleteRecords(Map.of(new TopicPartition("numbers", 0), RecordsToDelete.beforeOffset(-1)))
+                    .all()
+                    .get();
+        }
     }
 
     @Test
