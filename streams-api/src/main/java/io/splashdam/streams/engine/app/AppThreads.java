@@ -146,6 +146,10 @@ public final class AppThreads {
             offsetCopy.discard(context.clock().millis());
         }
         changes.record(context.clock().millis());
+        if (offsetCopy != null) {
+            // The first start has only now created the topic. A stop during an outage of our brokers need not ask them.
+            var _ = offsetCopy.isNeeded();
+        }
         planning.discovery().setInstance(processId());
         TopicWatch watch = new TopicWatch(planning, context, start.separate(), this::usePlan);
         topicWatch = watch;

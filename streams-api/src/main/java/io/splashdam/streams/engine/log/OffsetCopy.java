@@ -81,7 +81,7 @@ public final class OffsetCopy {
     /** Copies the offsets, unless a reader runs. If that fails, a start after their expiry stops and asks for them. */
     public void save(long nowMs) {
         try {
-            if (!Boolean.FALSE.equals(doOffsetsExpire) && logClient.isReachable() && isNeeded() && !isRunning()) {
+            if (mayBeNeeded() && logClient.isReachable() && isNeeded() && !isRunning()) {
                 Map<String, String> stored = read();
                 Map<String, String> changes = new LinkedHashMap<>(stored);
                 changes.replaceAll((key, value) -> "");
@@ -102,7 +102,13 @@ public final class OffsetCopy {
         }
     }
 
-    private boolean isNeeded() {
+    /** Returns false only if the brokers are known to keep the offsets, so that {@link #save} sends no request. */
+    public boolean mayBeNeeded() {
+        return !Boolean.FALSE.equals(doOffsetsExpire);
+    }
+
+    /** Returns true if the topic exists, and belongs to brokers that let offsets expire. */
+    public boolean isNeeded() {
         if (doOffsetsExpire == null && logClient.topics().contains(topic)) {
             Map<String, String> settings = logClient.topicSettings(topic);
             // The settings are missing if the client may not read them.

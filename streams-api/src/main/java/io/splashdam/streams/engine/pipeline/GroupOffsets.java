@@ -149,7 +149,10 @@ public final class GroupOffsets {
                 isDiscarded = false;
                 logClient.retain();
                 try (logClient) {
-                    copies.forEach(copy -> copy.save(System.currentTimeMillis()));
+                    // An outage delays the stop only once.
+                    if (copies.stream().anyMatch(OffsetCopy::mayBeNeeded) && logClient.isReachable()) {
+                        copies.forEach(copy -> copy.save(System.currentTimeMillis()));
+                    }
                 }
             }
         }
