@@ -259,7 +259,7 @@ class LogContractIT {
             assertThat(log.committedOffsets("app")).isEqualTo(Map.of(IN, 7L));
             assertThat(log.committedMetadata("app", Set.of(IN, OUT))).isEqualTo(Map.of(IN, "text", OUT, ""));
             assertThat(log.stableOffsets("app", Set.of(OUT))).containsEntry(OUT, OptionalLong.empty());
-            assertThat(log.groups(group -> true)).containsExactly("app");
+            assertThat(log.admin().groups()).containsOnlyKeys("app");
         }
 
         @Test

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -195,11 +194,6 @@ final class EmbeddedLog implements LogClient {
     @Override
     public ChangelogReader changelog(String topic, int partition) {
         return new EmbeddedChangelog(client, topic, partition, topicSettings(topic));
-    }
-
-    @Override
-    public List<String> groups(Predicate<String> isWanted) {
-        return client.groupOffsets().groups(isWanted).join();
     }
 
     @Override

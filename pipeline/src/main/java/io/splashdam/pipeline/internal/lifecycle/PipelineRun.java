@@ -246,6 +246,7 @@ public final class PipelineRun implements AutoCloseable {
         if (isFailureLeftToCaller) {
             instance.leaveFailureToCaller();
         }
+        instance.restoreOffsets(true);
         instance.logCopy().expectPermitted();
         instance.openServers();
         RescaleForThreads.apply(instance);

@@ -21,6 +21,7 @@ import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.InputLimit;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.GroupOffsets;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -82,11 +83,15 @@ public final class PipelineInstance implements AutoCloseable {
     private final TopicExpiry expiry;
     private final ChangedKeyTexts changedKeys;
 
+    private final GroupOffsets.Copies offsetCopies;
+
     private final Plugins plugins = new Plugins(this);
 
     private final HttpServers servers = new HttpServers();
 
     private volatile boolean isClosed;
+
+    private volatile Runnable afterStop = () -> {};
 
     /** The {@link System#nanoTime} from which the sources may have copied what happened during the stop. Null until all records flow. */
     private volatile @Nullable Long flowingFromNs;
@@ -124,8 +129,22 @@ public final class PipelineInstance implements AutoCloseable {
         this.connectors = new ConnectRunner(parts.id(), limitedLog(), registry);
         this.paused = new PausedParts(parts, logClient, definition.settings().skip(), InstantSource.system());
         this.expiry = new TopicExpiry(parts, logClient, InstantSource.system());
+        this.offsetCopies = new GroupOffsets.Copies(logClient);
+        parts.parts().forEach(this::addOffsetCopy);
         connectors.onChange(signals::onChange);
         apps.forEach(app -> app.describeInput(this::isInputComplete, paused::isService));
+    }
+
+    private void addOffsetCopy(Part part) {
+        String group = part.group(parts.id());
+        if (part.isApplication()) {
+            offsetCopies.addApplication(group);
+        } else if (part.isSink()) {
+            offsetCopies.addSink(
+                    group,
+                    part.sink() == null ? group : group + "-sink",
+                    records().topic());
+        }
     }
 
     /** Returns true if the sources have copied all that has happened, so that timers may fire. Called by the stream threads. */
@@ -203,6 +222,24 @@ public final class PipelineInstance implements AutoCloseable {
     }
 
     // ---------------------------------------------------------------- the steps
+
+    /**
+     * Gives the parts back the offsets that have expired since their last stop. Must precede each use of the offsets.
+     *
+     * @param mayChange true if the parts start, or the caller may set their offsets
+     */
+    public void restoreOffsets(boolean mayChange) {
+        try {
+            offsetCopies.restore(mayChange);
+        } catch (RuntimeException e) {
+            throw Failures.convert(e);
+        }
+    }
+
+    /** Sets an action that runs when all parts have stopped, and the log is still open. It must not throw. */
+    public void afterStop(Runnable action) {
+        afterStop = action;
+    }
 
     public void openServers() {
         servers.open(definition, this, connection);
@@ -482,6 +519,8 @@ public final class PipelineInstance implements AutoCloseable {
         } finally {
             connectors.close();
             changedKeys.close();
+            afterStop.run();
+            offsetCopies.save();
             // A log client opens its connections again if it is used after its application has closed it.
             apps.forEach(app -> app.logClient().close());
             logClient.close();

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.changes.ChangeCheck;
+import io.splashdam.streams.engine.changes.MissedTombstones;
 import io.splashdam.streams.engine.group.Instances;
 import io.splashdam.streams.engine.localstate.AppStores;
 import io.splashdam.streams.engine.localstate.StandbyReports;
@@ -10,10 +11,12 @@ import io.splashdam.streams.engine.localstate.TaskDatabases;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.HostTasks;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.OffsetCopy;
 import io.splashdam.streams.engine.monitor.AppMonitor;
 import io.splashdam.streams.engine.monitor.Looks;
 import io.splashdam.streams.engine.monitor.SlowFrames;
 import io.splashdam.streams.engine.monitor.StuckFunctions;
+import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.GroupLayout;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.plan.order.OrderPlan;
@@ -25,6 +28,7 @@ import io.splashdam.streams.engine.runtime.ThreadListener;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.errors.StreamsRebalancingException;
 import io.splashdam.streams.processor.StandbyUpdateListener;
 import io.splashdam.streams.processor.StateRestoreListener;
@@ -59,6 +63,10 @@ public final class AppThreads {
     private final AppMonitor monitor;
     private final WaitWatch waits;
     private final LocalState localState;
+
+    /** Null in the replacement of Kafka Streams, which applies {@code auto.offset.reset} to expired offsets. */
+    private final @Nullable OffsetCopy offsetCopy;
+
     private volatile boolean isPaused;
     private volatile @Nullable TaskPlan taskPlan;
     private volatile @Nullable GroupLayout layout;
@@ -92,6 +100,9 @@ public final class AppThreads {
         this.restoreListener = restoreListener;
         this.server = server;
         this.localState = new LocalState(context);
+        String id = context.applicationId();
+        this.offsetCopy =
+                Profile.isKafkaStreams() ? null : new OffsetCopy(logClient, id, id, EngineConfig.definitionsTopic(id));
         this.waits = new WaitWatch(this, context, stuck);
     }
 
@@ -113,7 +124,9 @@ public final class AppThreads {
      */
     void prepare() {
         localState.deleteOutdatedStores();
-
+        if (offsetCopy != null) {
+            offsetCopy.restore();
+        }
         if (config.isOn("create.missing.topics")) {
             StartChecks.createMissingTopics(topology, config, logClient);
         }
@@ -129,14 +142,26 @@ public final class AppThreads {
         if (!topology.globals().isEmpty()) {
             globalStreamThread = globalThread(openStores);
         }
+        if (offsetCopy != null) {
+            offsetCopy.discard(context.clock().millis());
+        }
         changes.record(context.clock().millis());
-        openStores.setFills(changes.fills());
+        if (offsetCopy != null) {
+            // The first start has only now created the topic. A stop during an outage of our brokers need not ask them.
+            var _ = offsetCopy.isNeeded();
+        }
         planning.discovery().setInstance(processId());
         TopicWatch watch = new TopicWatch(planning, context, start.separate(), this::usePlan);
         topicWatch = watch;
         changes.onTopicsCreated(context.clock().millis());
-        StartChecks.checkTombstones(
-                topology, config.applicationId(), logClient, context.clock().millis());
+        Map<Integer, Integer> taskCounts = watch.plan().tasks().partitions();
+        openStores.setFills(new MissedTombstones(
+                        config.applicationId(),
+                        topology,
+                        logClient,
+                        id -> taskCounts.getOrDefault(id, 0),
+                        context.clock().millis())
+                .addComparisons(changes.fills()));
         if (isInGroup) {
             Members sharing = new Members(watch, context, opened, openStores, server);
             members = sharing;
@@ -463,6 +488,9 @@ public final class AppThreads {
         }
         if (election != null) {
             election.close();
+        }
+        if (isOrderly && offsetCopy != null) {
+            offsetCopy.save(context.clock().millis());
         }
         GlobalStores all = globals;
         if (all != null) {

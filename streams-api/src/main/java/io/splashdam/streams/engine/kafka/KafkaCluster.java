@@ -25,7 +25,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -359,11 +358,6 @@ public final class KafkaCluster implements LogClient {
     @Override
     public Map<TopicPartition, Long> latestCommittedOffsets(String applicationId) {
         return offsetsOf(applicationId).latest();
-    }
-
-    @Override
-    public List<String> groups(Predicate<String> isWanted) {
-        return admin.groups().stream().filter(isWanted).toList();
     }
 
     @Override

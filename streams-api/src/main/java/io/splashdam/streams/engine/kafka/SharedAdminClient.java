@@ -215,13 +215,6 @@ final class SharedAdminClient {
         return offsets;
     }
 
-    /** Returns the ids of the groups on the brokers that respond. Requires Kafka's clients 4.1 or later. */
-    List<String> groups() {
-        return call("listing groups", client -> client.listGroups().valid()).stream()
-                .map(group -> group.groupId())
-                .toList();
-    }
-
     /** Returns true if any of these groups has members. */
     // Clients before 4.1 cannot list other groups.
     @SuppressWarnings({"deprecation", "removal"})

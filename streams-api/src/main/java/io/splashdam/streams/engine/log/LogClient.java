@@ -16,12 +16,10 @@ import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -221,11 +219,6 @@ public interface LogClient extends LogConnection {
     /** Opens a partition like {@link #changelog}, for records that are not processed. No interceptor sees them. */
     default ChangelogReader sample(String topic, int partition) {
         return changelog(topic, partition);
-    }
-
-    /** Returns the ids of the wanted groups that this client may describe. */
-    default List<String> groups(Predicate<String> isWanted) {
-        return List.of();
     }
 
     /**
