@@ -39,6 +39,8 @@ final class TableMemory {
         this.mapping = null;
     }
 
+    // The arena is closed by release(), or when this object is unreachable.
+    @SuppressWarnings("MustBeClosedChecker")
     private TableMemory(FileChannel channel, @Nullable Path file) throws IOException {
         Arena arena = Arena.ofShared();
         this.longs = channel.map(FileChannel.MapMode.READ_WRITE, 0, channel.size(), arena);
