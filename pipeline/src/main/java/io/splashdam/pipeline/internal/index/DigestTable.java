@@ -66,9 +66,7 @@ public final class DigestTable implements AutoCloseable {
 
     /** Returns the slot of a digest. An unknown digest gets a slot whose columns are 0. */
     public long add(Digest digest) {
-        if (size >= capacity - capacity / 4) {
-            grow();
-        }
+        reserve(size + 1);
         long slot = probe(digest.high(), storedLow(digest));
         if (!isUsed(slot)) {
             memory.longs().setAtIndex(JAVA_LONG, slot * slotLongs, digest.high());
@@ -118,11 +116,22 @@ public final class DigestTable implements AutoCloseable {
         }
     }
 
-    private void grow() {
+    /** Makes room for this many digests at once, which is faster than growing in steps. */
+    public void reserve(long count) {
+        long needed = capacity;
+        while (count > needed - needed / 4) {
+            needed *= 2;
+        }
+        if (needed > capacity) {
+            growTo(needed);
+        }
+    }
+
+    private void growTo(long slots) {
         TableMemory old = memory;
         long oldLongs = capacity * slotLongs;
-        memory = allocate(2 * capacity);
-        capacity *= 2;
+        memory = allocate(slots);
+        capacity = slots;
         long slotBytes = (long) slotLongs * Long.BYTES;
         for (long at = 0; at < oldLongs; at += slotLongs) {
             long low = old.longs().getAtIndex(JAVA_LONG, at + 1);

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -20,8 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds the numbers of a {@link DigestTable}, on the heap or in a mapped file. Used by one thread at a time. */
 final class TableMemory {
-    private static final long MAX_HEAP_BYTES = 4 << 20;
-    private static final int ZEROS_BYTES = 1 << 20;
+    /** The first write to each page of a mapped file is slow. A thread can have several tables, so each gets a small share. */
+    static final long MAX_HEAP_BYTES = Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 16);
+
+    private static final int WRITE_BYTES = 1 << 20;
     private static final String PREFIX = "splashdam-index";
     private static final Cleaner CLEANER = Cleaner.create();
 
@@ -77,9 +80,9 @@ final class TableMemory {
 
     /** A full disk is an exception here. In a sparse file, it would be a signal at some later access. */
     private static void fill(FileChannel channel, long bytes) throws IOException {
-        ByteBuffer zeros = ByteBuffer.allocate(ZEROS_BYTES);
+        ByteBuffer zeros = ByteBuffer.allocate(WRITE_BYTES);
         while (channel.position() < bytes) {
-            channel.write(zeros.clear().limit((int) Math.min(ZEROS_BYTES, bytes - channel.position())));
+            channel.write(zeros.clear().limit((int) Math.min(WRITE_BYTES, bytes - channel.position())));
         }
     }
 
@@ -99,7 +102,7 @@ final class TableMemory {
         Path written = file;
         if (written == null) {
             written = newFileIn(Objects.requireNonNull(target.getParent()));
-            Files.write(written, longs.toArray(JAVA_BYTE));
+            write(written);
         } else {
             longs.force();
         }
@@ -109,6 +112,17 @@ final class TableMemory {
             channel.force(true);
         }
         Files.move(written, target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private void write(Path target) throws IOException {
+        byte[] piece = new byte[(int) Math.min(WRITE_BYTES, longs.byteSize())];
+        try (OutputStream out = Files.newOutputStream(target)) {
+            for (long at = 0; at < longs.byteSize(); at += piece.length) {
+                int count = (int) Math.min(piece.length, longs.byteSize() - at);
+                MemorySegment.copy(longs, JAVA_BYTE, at, piece, 0, count);
+                out.write(piece, 0, count);
+            }
+        }
     }
 
     void release() {

@@ -13,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DigestTableTest {
+    private static final long BEYOND_THE_HEAP = TableMemory.MAX_HEAP_BYTES / 24;
+
     private final Digester digester = new Digester();
 
     @Test
@@ -25,6 +27,7 @@ class DigestTableTest {
                 long slot = table.add(digester.add(id).finish());
                 table.increase(slot, 1, i);
                 sums.merge(id, (long) i, Long::sum);
+                table.reserve(i == 200_000 ? BEYOND_THE_HEAP : 0);
             }
 
             Map<Integer, Long> found = new HashMap<>();
@@ -40,10 +43,12 @@ class DigestTableTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10, 200_000})
-    void aKeptTableIsTakenOnceAndOnlyWithItsLabel(int size, @TempDir Path directory) {
+    @ValueSource(booleans = {false, true})
+    void aKeptTableIsTakenOnceAndOnlyWithItsLabel(boolean isMapped, @TempDir Path directory) {
+        int size = 100_000;
         var index = new IndexDirectory(directory.resolve("state/index"));
         DigestTable table = index.create(1);
+        table.reserve(isMapped ? BEYOND_THE_HEAP : 0);
         for (int id = 0; id < size; id++) {
             table.set(table.add(Digest.of(id, 0)), 0, id);
         }
@@ -56,6 +61,22 @@ class DigestTableTest {
             assertThat(taken.get(taken.find(Digest.of(size - 1, 0)), 0)).isEqualTo(size - 1);
         }
         assertThat(index.path()).isEmptyDirectory();
+    }
+
+    @Test
+    void shortIdsHaveDifferentDigests() {
+        try (var table = new DigestTable(0)) {
+            for (int length = 0; length <= Digest.MAX_SHORT_BYTES; length++) {
+                table.add(Digest.ofShort(new byte[length]));
+                for (int bit = 0; bit < length * Byte.SIZE; bit++) {
+                    byte[] id = new byte[length];
+                    id[bit / Byte.SIZE] = (byte) (1 << (bit % Byte.SIZE));
+                    table.add(Digest.ofShort(id));
+                }
+            }
+
+            assertThat(table.size()).isEqualTo(16 + Byte.SIZE * (15 * 16 / 2));
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +42,9 @@ public final class EventOffsets {
     private static final String VERSION = "event-version";
     private static final String LAST_PATH = "event-last";
     private static final String NEEDS_IDS = " ids";
+
+    /** Keeps a small file with short lines from causing a huge estimate. */
+    private static final long MIN_ESTIMATED_LINE_BYTES = 32;
 
     private final DataFileOptions files;
     private final WriterId writer;
@@ -299,6 +303,21 @@ public final class EventOffsets {
         String reread = values.get(REREAD);
         long reading = Span.readingOf(id);
         return reread == null || (reading > Long.parseLong(reread.replace(NEEDS_IDS, "")) && reading <= lastReading);
+    }
+
+    /** Returns about how many lines the new files have, if they are like the largest file that has been read. */
+    long estimateUnreadLines(FileListing listing) {
+        long bytes = listing.files().stream()
+                .filter(file -> readingOf(file.name()) == null)
+                .mapToLong(DataFile::size)
+                .sum();
+        return positions.values().stream()
+                .filter(read -> read.state() == FilePosition.State.FINISHED
+                        && read.stamp().size() > 0)
+                .max(Comparator.comparingLong(FilePosition::line))
+                .map(read ->
+                        bytes / Math.max(MIN_ESTIMATED_LINE_BYTES, read.stamp().size() / read.line()))
+                .orElse(0L);
     }
 
     /** Returns the files that are being read again. */

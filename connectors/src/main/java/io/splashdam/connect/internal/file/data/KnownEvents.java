@@ -269,6 +269,11 @@ final class KnownEvents implements AutoCloseable {
                 && !beginning.equals(store.beginning());
     }
 
+    /** Makes room for this many events in all. */
+    void expect(long lines) {
+        table.reserve(lines);
+    }
+
     /** Lets {@link #close} delete the index. */
     void discard() {
         mayBeKept = false;

@@ -132,11 +132,20 @@ public final class LineDigests {
         if (column.role() == OTHER) {
             addContent(column.nameHash(), object, fields.valueFrom(), fields.valueTo());
         } else {
-            // pandas writes the id 17 as 17.0 if its column has a null.
-            byte[] part = Keys.ofUnquoted(fields.value()).getBytes(UTF_8);
+            byte[] part = idPart(object);
             idParts[column.role()] = part;
             addContent(column.nameHash(), part, 0, part.length);
         }
+    }
+
+    /** An id has one form, whether JSON escapes its characters or pandas writes 17 as 17.0. */
+    private byte[] idPart(byte[] object) {
+        for (int i = fields.valueFrom(); i < fields.valueTo(); i++) {
+            if (object[i] == '.' || object[i] == '\\') {
+                return Keys.ofUnquoted(fields.value()).getBytes(UTF_8);
+            }
+        }
+        return Arrays.copyOfRange(object, fields.valueFrom(), fields.valueTo());
     }
 
     /** Sums do not depend on the order of the columns. */
@@ -165,6 +174,9 @@ public final class LineDigests {
             if (part == null) {
                 return null;
             }
+        }
+        if (idParts.length == 1 && idParts[0] instanceof byte[] only && only.length <= Digest.MAX_SHORT_BYTES) {
+            return Digest.ofShort(only);
         }
         for (byte[] part : idParts) {
             digester.add(part);

@@ -104,6 +104,7 @@ final class NewLines implements AutoCloseable {
         if (latest != null && latest.doubt() != null && events.hasIds()) {
             events.giveUpIds();
         }
+        events.expect(offsets.estimateUnreadLines(listing));
         return events;
     }
 
