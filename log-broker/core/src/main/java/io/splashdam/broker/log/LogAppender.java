@@ -39,6 +39,8 @@ public final class LogAppender {
     private static final int SMALL_SEGMENT_BYTES = 1 << 20;
     private static final int MIN_STATE_SEGMENT_BYTES = 2 << 20;
 
+    private static final int MIN_PARTLY_DELETED_BYTES = 1 << 20;
+
     private static final Logger logger = LoggerFactory.getLogger(LogAppender.class);
 
     private final PartitionLog log;
@@ -247,6 +249,7 @@ public final class LogAppender {
         if (active.isFullFor(staged.sizeBytes(), staged.nextOffset() - 1, log.config())
                 || (!staged.aborts().isEmpty() && !acceptsAborts(active))
                 || delaysCompaction(active)
+                || hasManyDeletedRecords(active, before.offset())
                 || (active.isDueFor(staged.maxTimestampMs(), nowMs, log.config())
                         && !isTooEarlyToRoll(active, nowMs))) {
             rollWithoutStaged(nowMs);
@@ -260,6 +263,12 @@ public final class LogAppender {
                 && active.sizeBytes() > MIN_STATE_SEGMENT_BYTES
                 && holdsState(log.id().topic())
                 && active.sizeBytes() > log.sizeBytes() / 4;
+    }
+
+    /** The space of the records before the log start offset is freed only with their whole segment. */
+    private boolean hasManyDeletedRecords(Segment active, long endOffset) {
+        return active.sizeBytes() > MIN_PARTLY_DELETED_BYTES
+                && log.startOffset() - active.baseOffset() > (endOffset - active.baseOffset()) / 4;
     }
 
     /** Returns whether a compacted topic is only read to restore state. The readers of other topics may want each update. */

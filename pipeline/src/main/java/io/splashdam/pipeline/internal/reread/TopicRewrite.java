@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replaces the records of some sources in a topic whose history has to stay. The topic is never deleted, so producers may continue.
- * Each step appends to it, and only the last one deletes the earlier versions of the history. It can be repeated after a failure,
+ * Each step appends to it, and a version of the history is deleted only when a later one is complete. It can be repeated after a failure,
  * because the progress is committed together with the copies. Used by one thread.
  *
  * <pre>
@@ -91,6 +91,8 @@ public final class TopicRewrite {
             SameRecords same = sources.size() == 1 ? sources.get(0).columns() : SameRecords.EQUAL;
             progress = mark(store(progress.comparing(same).copying(Step.MARK, ends())), transaction);
             readSources(instance);
+            // Our brokers then begin a new segment for the new history, so that the last step can free all others.
+            deleteBefore(progress.start());
             switchOver(merge(store(progress.copying(Step.COPY_FIRST, ends())), transaction));
         }
     }
@@ -309,11 +311,15 @@ public final class TopicRewrite {
 
     private RewriteProgress switchOver(RewriteProgress progress) {
         bookmarks.write(new MovedBookmarks(progress.before().bookmarks(), progress.start()).in(topic));
-        Map<TopicPartition, Long> start = IntStream.range(0, progress.start().size())
-                .boxed()
-                .collect(Collectors.toMap(number -> new TopicPartition(topic.name(), number), progress.start()::get));
-        topic.cluster().admin().deleteRecords(start);
+        deleteBefore(progress.start());
         return store(RewriteProgress.done(progress.start()));
+    }
+
+    private void deleteBefore(List<Long> offsets) {
+        Map<TopicPartition, Long> start = IntStream.range(0, offsets.size())
+                .boxed()
+                .collect(Collectors.toMap(number -> new TopicPartition(topic.name(), number), offsets::get));
+        topic.cluster().admin().deleteRecords(start);
     }
 
     private RewriteProgress store(RewriteProgress progress) {
