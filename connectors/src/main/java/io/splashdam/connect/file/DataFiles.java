@@ -349,7 +349,7 @@ public final class DataFiles implements RereadableSourceConnector {
                 hasHivePartitioning,
                 fileNameField,
                 ids,
-                isInOrderOfArrival,
+                isInOrderOfArrival && !isMirror,
                 clock,
                 context);
     }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Delivers exports to a feed of events. Each word is a line, and a slash begins the next export. */
 class FeedTest extends DataFilesFixture {
@@ -141,6 +142,75 @@ class FeedTest extends DataFilesFixture {
         assertTopic(reread + " 9");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a100", "a100-fixed", "a0"})
+    void theLineThatHasArrivedLastWinsInEachNewReading(String name) throws IOException {
+        hasNewNames = true;
+        runAll("1 2 / 2 3");
+        write(name, "id,n\n1,a\n2,c\n");
+        assertThatThrownBy(() -> run(feed)).hasMessageContaining("corrects 1 event");
+
+        for (int i = 0; i < 2; i++) {
+            reread(feed);
+            assertThat(lines()).containsExactlyInAnyOrder("1", "2,c", "3");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stays", "returns"})
+    void anOldFileDoesNotUndoACorrectionWhoseFileIsGone(String oldFile) throws IOException {
+        hasNewNames = true;
+        runAll("1");
+        if (oldFile.equals("returns")) {
+            Files.delete(path("a100"));
+        }
+        answerWithReread("1,c 2");
+        Files.delete(path("a101"));
+        write("a100", "id,n\n1,a\n");
+        run(feed);
+
+        answerWithReread("2,c");
+        assertThat(lines()).containsExactlyInAnyOrder("1,c", "2,c");
+
+        answerWithReread("3 1");
+        reread(feed);
+        assertThat(lines()).containsExactlyInAnyOrder("1", "2,c", "3");
+    }
+
+    private void answerWithReread(String words) throws IOException {
+        export(words);
+        assertThatThrownBy(() -> run(feed)).hasMessageContaining("corrects 1 event");
+        reread(feed);
+    }
+
+    @Test
+    void anIgnoredLineStaysIgnored() throws IOException {
+        hasNewNames = true;
+        runAll("1 2");
+        export("1,stale");
+        assertThatThrownBy(() -> run(feed)).hasMessageContaining("corrects 1 event");
+        accept(feed);
+        run(feed);
+        Files.delete(path("a100"));
+
+        answerWithReread("2,c");
+
+        assertTopic("1 2,c");
+    }
+
+    @Test
+    void aCorrectionCanBeTakenBack() throws IOException {
+        hasNewNames = true;
+        for (String words : List.of("1 2", "1 2,c 3", "2 4")) {
+            export(words);
+        }
+        assertThatThrownBy(() -> run(feed)).hasMessageContaining("corrects 1 event");
+
+        reread(feed);
+
+        assertTopic("1 2 3 4");
+    }
+
     @Test
     void aCorrectionMayChangeAllOtherFields() throws IOException {
         header = "ID,shop,count,cents";
@@ -148,9 +218,11 @@ class FeedTest extends DataFilesFixture {
         export("o1,s1,1,500 o2,s2,3,1500");
 
         assertThat(review(feed).edits())
-                .containsExactly(
+                .singleElement()
+                .asString()
+                .startsWith(
                         path("a")
-                                + " corrects 1 event (line 3 changes shop from s1 to s2, count from 2 to 3, cents from 1000 to 1500)");
+                                + " corrects 1 event (line 3 changes shop from s1 to s2, count from 2 to 3, cents from 1000 to 1500");
     }
 
     @Test
@@ -202,11 +274,12 @@ class FeedTest extends DataFilesFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            false | item,cents |      | tea,3 cup,9 | jam,4 tea,3 | was overwritten, and its lines have no ids
-            false | item,cents |      | tea,3 cup,9 | jam,4       | was overwritten, and its lines have no ids
+            false | item,cents |      | tea,3 cup,9 | jam,4 tea,3 | its lines have no unique ids
+            false | item,cents |      | tea,3 cup,9 | jam,4       | its lines have no unique ids
             true  | item,cents |      | tea,3 cup,9 | jam,4 tea,3 | line 3 equals a line of an earlier file
             true  | no,cents   | no   | o1,3 o2,9   | o3,4 o2,8   | line 3 has the key of a line of an earlier file
             true  | id,item    |      | 1,tea 1,cup | 2,tea 1,cup | line 3 equals a line of an earlier file
+            true  | id,item    |      | 1,tea ,sum  | 2,cup 1,jam | line 3 has the id of a line of an earlier file
             false | id,item    |      | 1,tea 2,cup | 3,tea 3,cup | line 3 has the id of an earlier line of this file
             true  | id,item    |      | 1,tea 2,cup | 2,cup ,jam  | line 3 has no id, although earlier lines have one
             """)
@@ -251,7 +324,7 @@ class FeedTest extends DataFilesFixture {
         hasNewNames = true;
         runAll("1,tea 2,cup");
         export("1,tea 2,jam");
-        assertThatThrownBy(() -> run(feed)).hasMessageContaining("corrects 1 event");
+        assertThatThrownBy(() -> run(feed)).hasMessageContainingAll("corrects 1 event", "id=none");
 
         run(feed.withoutIds());
 

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.TestSource;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Delivers the files of a table of latest values out of their order. */
@@ -37,6 +41,53 @@ class LateRowsTest extends DataFilesFixture {
 
         run(TestSource.of(feed.inOrderOfArrival()).asTable());
         assertThat(topic().getLast()).contains("200");
+    }
+
+    /** Reads the files as a table, or as events for a sink that upserts. */
+    private TestSource rows(DataFiles feed, boolean isTable) {
+        return isTable ? TestSource.of(feed).asTable() : TestSource.of(feed).withRepeats(Repeats.REPLACE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, false", "false, true"})
+    void aPriceCanReturnToThatOfAnArchivedFile(boolean isTable, boolean isByArrival) throws IOException {
+        List<Integer> cents = List.of(50, 100, 80, 100);
+        for (int day = 0; day < cents.size(); day++) {
+            Files.deleteIfExists(path("in/" + (day - 2)));
+            write("in/" + day, "id,cents\ntea," + cents.get(day) + "\n");
+            run(rows(isByArrival ? prices().inOrderOfArrival() : prices(), isTable));
+
+            assertThat(topic().getLast()).contains("\"" + cents.get(day));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOrderOfArrivalIgnoresTheNames(boolean isTable) throws IOException {
+        TestSource source = rows(prices().inOrderOfArrival(), isTable);
+        int cents = 0;
+        for (String names : List.of("tue", "wed", "thu", "sat fri")) {
+            for (String name : names.split(" ")) {
+                write("in/" + name, "id,cents\ntea," + ++cents + "\n");
+                Files.setLastModifiedTime(path("in/" + name), FileTime.fromMillis(cents * 1000L));
+            }
+            run(source);
+
+            assertThat(topic().getLast()).contains("\"" + cents);
+        }
+    }
+
+    @Test
+    void aFileThatIsExportedAgainDoesNotTurnLaterPricesIntoCorrections() throws IOException {
+        TestSource source = rows(prices(), false);
+        for (String lines : List.of("1 tea,100", "1 cup,5 tea,100", "2 tea,200", "3 tea,300")) {
+            write("in/" + lines.charAt(0), ("id,cents" + lines.substring(1)).replace(' ', '\n') + "\n");
+            run(source);
+        }
+        assertThat(topic()).hasSize(4);
+
+        write("in/1", "id,cents\ntea,100\n");
+        assertThatThrownBy(() -> run(rows(prices().withoutIds(), false))).hasMessageContaining("has arrived after");
     }
 
     @Test

@@ -23,9 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,7 +145,7 @@ class RandomFeedTest {
             if (corrected >= 0) {
                 // An old export that is put back would take the correction back.
                 exports.removeIf(earlier -> earlier.contains(expected.get(corrected)));
-                answerCorrection();
+                answerCorrection(corrected);
             }
             List<String> export = export();
             switch (mishap) {
@@ -195,7 +193,7 @@ class RandomFeedTest {
             return export;
         }
 
-        private void answerCorrection() throws IOException {
+        private void answerCorrection(int corrected) throws IOException {
             isCorrected = true;
             write(export());
             assertThatThrownBy(this::runUntilEnd).as(name).hasMessageContaining("corrects 1 event");
@@ -208,6 +206,7 @@ class RandomFeedTest {
                 offsets = TestSource.of(feed()).accept(offsets);
             } else {
                 reread();
+                expected.put(corrected, lines.get(corrected));
             }
             isCorrected = false;
             run();
@@ -218,14 +217,6 @@ class RandomFeedTest {
             InputReview review = TestSource.of(feed()).review(offsets);
             topic.removeIf(review.isReplaced());
             offsets = review.offsets();
-            try (Stream<Path> files = Files.list(folder)) {
-                for (Path present : files.sorted().toList()) {
-                    Files.readAllLines(present)
-                            .forEach(line -> expected.put(Integer.valueOf(line.split("\\D+", -1)[1]), line));
-                }
-            }
-            // The corrections that were accepted before would be a question again.
-            exports.removeIf(earlier -> !Set.copyOf(expected.values()).containsAll(earlier));
         }
 
         private void writeAndRun(List<String> export) throws IOException {

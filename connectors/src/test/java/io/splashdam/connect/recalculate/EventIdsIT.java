@@ -2,6 +2,7 @@ package io.splashdam.connect.recalculate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.http.HttpSink;
@@ -11,15 +12,20 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.RecalculateOptions;
+import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -126,6 +132,45 @@ class EventIdsIT extends ShopFixture {
     }
 
     @Test
+    void aBranchBesideDeduplicateGetsNoRepeatedLines() throws Exception {
+        write("1.csv", "id,cents p1,300 p2,150");
+        write("2.csv", "id,cents p2,150 p3,1");
+
+        run(reading(feed("id"))
+                .application("both", builder -> {
+                    var sales = builder.withTypes(Sale.class).stream("orders", Consumed.of(Sale.class));
+                    sales.deduplicate(Duration.ofDays(1)).to("unique");
+                    sales.to("alerts");
+                })
+                .sink("alerts", HttpSink.single(pager.url())));
+
+        assertThat(pager.requests()).isEqualTo(3);
+    }
+
+    @Test
+    void aRewrittenTopicKeepsOneCopyOnDisk() throws Exception {
+        Path data = input.directory.resolve("data");
+        List<Long> sizes = new ArrayList<>();
+        for (int cents : List.of(1, 2)) {
+            write(
+                    "all.csv",
+                    new Random(1)
+                            .longs(30_000)
+                            .mapToObj(id -> id + ",s1," + cents)
+                            .collect(Collectors.joining(" ", "id,shop,cents ", "")));
+            try (Splashdam log = Splashdam.open(data);
+                    Pipeline pipeline = filtering().build(Embedded.on(log))) {
+                pipeline.run();
+            }
+            try (Stream<Path> files = Files.list(data.resolve("logs/orders-0"))) {
+                sizes.add(files.mapToLong(file -> file.toFile().length()).sum());
+            }
+        }
+
+        assertThat(sizes.getLast()).isLessThan(sizes.getFirst() * 3 / 2);
+    }
+
+    @Test
     void aSinkThatUpsertsGetsNewVersionsButNoLateFile() throws Exception {
         Supplier<PipelineBuilder> program = () -> reading(feed("id")).sink("rows", "orders", table("id"), Sale.class);
         write("03-01.csv", "id,cents tea,100");
@@ -169,23 +214,26 @@ class EventIdsIT extends ShopFixture {
         assertThat(pager.requests()).isEqualTo(3);
     }
 
-    /** A filter keeps the number of requests small, and passes the last corrected lines. */
-    @Test
-    void thousandsOfCorrectionsKeepTheirPlaces() throws Exception {
-        Supplier<PipelineBuilder> program = () -> reading(mirror())
+    /** A filter keeps the number of requests small. */
+    private PipelineBuilder filtering() {
+        return reading(mirror())
                 .application(
                         "large",
                         builder -> builder.withTypes(Sale.class).stream("orders", Consumed.of(Sale.class))
                                 .filter((shop, sale) -> sale.cents() % 1000 == 0)
                                 .to("alerts"))
                 .sink("alerts", HttpSink.single(pager.url()));
+    }
+
+    @Test
+    void thousandsOfCorrectionsKeepTheirPlaces() throws Exception {
         for (int increase : List.of(0, 1_000_000)) {
             write(
                     "all.csv",
                     IntStream.range(0, 70_000)
                             .mapToObj(i -> "o" + i + ",s1,tea," + (i < 6_000 ? i + increase : i))
                             .collect(Collectors.joining(" ", "id,shop,item,cents ", "")));
-            run(program.get());
+            run(filtering());
         }
 
         assertThat(pager.requests()).isEqualTo(70);

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -60,6 +61,8 @@ final class Origins {
     private final Splashdam splashdam;
     private final List<String> diary;
 
+    private final Set<Line> ignored = new HashSet<>();
+    private Line correction;
     private int night;
     private long hour;
     private int nextFile;
@@ -310,6 +313,7 @@ final class Origins {
         int index = isMirror ? random.nextInt(read) : random.nextInt(1, read - 1);
         diary.add("correct " + lines.get(index).id() + " in " + file);
         input.correct(file, index, Long.parseLong(lines.get(index).cents()) + random.nextInt(1, 300));
+        correction = lines.get(index);
         readFiles.remove(file);
         hasCorrection = !isMirror;
         return true;
@@ -349,11 +353,18 @@ final class Origins {
         }
     }
 
+    /** Called when the user has kept the earlier version of the corrected line. */
+    void onCorrectionIgnored() {
+        ignored.add(correction);
+    }
+
     /** Called when the user has let the orders of a feed be read again. */
     void onOrdersReread() throws SQLException {
         for (List<Line> lines : input.files.values()) {
             for (Line line : lines) {
-                ledger.correct(line);
+                if (!ignored.contains(line)) {
+                    ledger.correct(line);
+                }
             }
         }
     }

@@ -202,6 +202,7 @@ final class Year implements AutoCloseable {
             try (Pipeline pipeline = program().build(Embedded.on(splashdam))) {
                 pipeline.accept();
             }
+            origins.onCorrectionIgnored();
             count("accepted");
         }
     }

@@ -85,7 +85,7 @@ public final class RecordPaths {
         return sources(topic).allMatch(Node::readsTable);
     }
 
-    /** Returns true if each reader takes a topic for a table, or lets its records pass {@code deduplicate} before any other state. */
+    /** Returns true if each reader takes a topic for a table, or lets its records pass {@code deduplicate} before any other state or output. */
     public boolean ignoresRepeats(String topic) {
         return sources(topic).allMatch(source -> source.isGlobal || source.readsTable() || deduplicatesFirst(source));
     }
@@ -94,9 +94,9 @@ public final class RecordPaths {
         List<Node> first =
                 Reachable.from(List.of(source), node -> node.hasState() ? Stream.empty() : node.children.stream())
                         .stream()
-                        .filter(Node::hasState)
+                        .filter(node -> node.hasState() || node.children.isEmpty())
                         .toList();
-        return !first.isEmpty() && first.stream().allMatch(each -> OperatorKind.DEDUPLICATE.is(each.node));
+        return first.stream().allMatch(each -> OperatorKind.DEDUPLICATE.is(each.node));
     }
 
     /** Returns true if a topic is read for a global store, or as a table by tasks that also read a stream. */

@@ -108,6 +108,17 @@ public record DataFileOptions(
                 : isInFolder(file.location()) || folderFieldsOf(earlierName).equals(folderFieldsOf(file.name()));
     }
 
+    /**
+     * Returns true if a file is newer than the latest one, although it equals an earlier one. A price can return to that of Monday.
+     *
+     * @param latest the greatest path that has been read
+     */
+    boolean bringsRowsBack(String earlierName, String name, String latest) {
+        return isInOrderOfArrival
+                ? !latest.isEmpty() && !isInFolder(location.parse(name))
+                : earlierName.compareTo(latest) < 0 && name.compareTo(latest) > 0;
+    }
+
     /** Returns how long a service waits for a writer that seems to have paused. */
     long patienceMs() {
         return PATIENCE_FACTOR * settleMs;

@@ -358,7 +358,10 @@ public final class EventFileSource implements Source {
                 // The export may have failed, so the next one is compared with what the file held before.
                 return Result.UNFINISHED;
             }
-            if (replacesRows() && !isOverwritten && !positionOf(file).hasRecords() && !offsets.isRereading()) {
+            // The changed lines of an overwritten file are corrections if they are compared.
+            boolean isNew =
+                    isOverwritten ? !files.comparesLines() : !positionOf(file).hasRecords();
+            if (replacesRows() && isNew && !offsets.isRereading()) {
                 files.expectInOrder(file.name(), offsets.lastPath());
             }
             lines.admit(file, isOverwritten, Objects.requireNonNull(listed), mayReadTopic);

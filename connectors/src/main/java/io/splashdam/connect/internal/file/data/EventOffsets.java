@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   event-export:…                any such key says that a file of a feed has been overwritten
  *   event-reading:N and others    a {@link Reading}
  *   event-accepted                the number of the reading that lists the accepted corrections
- *   event-reread                  N, or N ids: the files are being read again, and the records of the readings up to N are replaced
+ *   event-outdated                the number of the reading that lists the lines which corrections have replaced
+ *   event-reread                  a {@link Rereading}
  *   event-version                 changes with each record that is delivered, and names the index that has them all
  *   event-last                    the greatest path that has delivered rows
  *   #readings                     the number of the latest reading. It stays while the files are read as a table
@@ -38,10 +39,10 @@ public final class EventOffsets {
     private static final String FILE = "event-file:";
     private static final String EXPORT = "event-export:";
     private static final String ACCEPTED = "event-accepted";
+    private static final String OUTDATED = "event-outdated";
     private static final String REREAD = "event-reread";
     private static final String VERSION = "event-version";
     private static final String LAST_PATH = "event-last";
-    private static final String NEEDS_IDS = " ids";
 
     /** Keeps a small file with short lines from causing a huge estimate. */
     private static final long MIN_ESTIMATED_LINE_BYTES = 32;
@@ -54,6 +55,7 @@ public final class EventOffsets {
     private final Set<String> exports = new HashSet<>();
     private final Map<String, @Nullable String> changes = new HashMap<>();
     private final Map<String, String> values = new HashMap<>();
+    private @Nullable Rereading rereading;
     private long lastReading;
 
     EventOffsets(DataFileOptions files, Map<String, String> committed) throws IOException {
@@ -79,7 +81,9 @@ public final class EventOffsets {
             exports.add(key);
         } else if (key.equals(LAST_READING)) {
             lastReading = Long.parseLong(value);
-        } else if (Set.of(ACCEPTED, REREAD, VERSION, LAST_PATH).contains(key)) {
+        } else if (key.equals(REREAD)) {
+            rereading = Rereading.parse(value);
+        } else if (Set.of(ACCEPTED, OUTDATED, VERSION, LAST_PATH).contains(key)) {
             values.put(key, value);
         }
     }
@@ -127,7 +131,7 @@ public final class EventOffsets {
 
     /**
      * Returns true if the lines of a file are compared with the known events. Without a declared id, that begins with the second file, so
-     * a single file that only grows costs nothing. If the readers cope with repeats, it begins with the first overwritten file.
+     * a single file that only grows costs nothing. If the readers cope with repeats, only overwritten files are compared.
      */
     boolean comparesLines(String name, boolean isOverwritten) {
         if (!files.comparesLines()) {
@@ -138,14 +142,17 @@ public final class EventOffsets {
         }
         Reading own = readingOf(name);
         boolean mayHaveMoved = files.folder() != null && lastReading > (own == null ? 0 : 1);
-        boolean hasOthers = mayHaveMoved
+        if (files.context().repeats() != Repeats.COUNT) {
+            return own != null && own.isOverwritten();
+        }
+        return wasOverwritten()
+                || mayHaveMoved
                 || (isRereading() && positions.size() > 1)
                 || readings.values().stream().anyMatch(each -> !each.equals(own) && !each.isEmpty());
-        return (hasOthers && files.context().repeats() == Repeats.COUNT) || wasOverwritten();
     }
 
     FileComparison compare(FileListing listing, GrowingFiles growing) throws IOException {
-        return new FileComparison(files, positions, listing, growing, isRereading());
+        return new FileComparison(files, positions, listing, growing, isRereading(), lastPath());
     }
 
     /** Replaces all positions by those of a comparison. */
@@ -225,7 +232,12 @@ public final class EventOffsets {
 
     /** Returns the hashes of the corrected lines in whose place the user keeps the records of the topic. */
     Set<Long> acceptedLines() {
-        return hashes(readings.values().stream(), false);
+        return hashes(readings.values().stream().filter(each -> each.number() != readingIn(OUTDATED)), false);
+    }
+
+    /** Returns the hashes of the lines that corrections have replaced. */
+    Set<Long> outdatedLines() {
+        return hashes(Stream.ofNullable(readings.get(readingIn(OUTDATED))), false);
     }
 
     private static Set<Long> hashes(Stream<Reading> some, boolean isRejected) {
@@ -236,10 +248,15 @@ public final class EventOffsets {
     }
 
     void accept(Set<Long> lines) {
-        Set<Long> all = new HashSet<>(acceptedLines());
-        if (all.addAll(lines)) {
+        list(ACCEPTED, acceptedLines(), lines);
+    }
+
+    private void list(String key, Set<Long> listed, Set<Long> added) {
+        Set<Long> all = new HashSet<>(listed);
+        all.addAll(added);
+        if (!all.isEmpty()) {
             set(
-                    ACCEPTED,
+                    key,
                     String.valueOf(newReading(
                                     List.of(),
                                     all.stream().map(Span::ofAccepted).toList())
@@ -247,8 +264,8 @@ public final class EventOffsets {
         }
     }
 
-    private long acceptedReading() {
-        return Long.parseLong(values.getOrDefault(ACCEPTED, "0"));
+    private long readingIn(String key) {
+        return Long.parseLong(values.getOrDefault(key, "0"));
     }
 
     /** Begins another reading of a file of a feed that has been overwritten. */
@@ -279,30 +296,49 @@ public final class EventOffsets {
         }
     }
 
-    /** @param needsIds true if the files hold records that only their ids can find */
-    void beginRereading(boolean needsIds) {
-        set(REREAD, lastReading + (needsIds ? NEEDS_IDS : ""));
-        set(ACCEPTED, null);
+    /**
+     * Lets some files begin again. The numbers of their new readings have the order of the lists, in which later lines win.
+     *
+     * @param outdated the hashes of the lines that the unread files correct
+     */
+    void beginRereading(List<DataFile> read, List<DataFile> unread, Set<Long> outdated, boolean needsIds) {
+        // Earlier releases have listed the accepted lines in the readings of their files.
+        accept(Set.of());
+        list(OUTDATED, outdatedLines(), outdated);
+        boolean hasChoices = values.containsKey(ACCEPTED) || values.containsKey(OUTDATED);
+        rereading = new Rereading(
+                lastReading, lastReading + read.size() + 1, (needsIds || hasChoices) && files.comparesLines());
+        changes.put(REREAD, rereading.toString());
         set(VERSION, null);
+        for (DataFile file : Stream.concat(read.stream(), unread.stream()).toList()) {
+            put(file.name(), FilePosition.unread(file));
+            open(file.name());
+        }
+        deleteUnusedReadings();
     }
 
     void endRereading() {
-        set(REREAD, null);
+        rereading = null;
+        changes.put(REREAD, null);
     }
 
     boolean isRereading() {
-        return values.containsKey(REREAD);
+        return rereading != null;
     }
 
     boolean rereadNeedsIds() {
-        return values.getOrDefault(REREAD, "").endsWith(NEEDS_IDS);
+        return rereading != null && rereading.needsIds();
+    }
+
+    /** Returns true if a reading repeats a file all of whose lines had been read. */
+    boolean repeatsReadFile(long reading) {
+        return rereading != null && reading > rereading.lastReading() && reading < rereading.firstUnread();
     }
 
     /** Returns false if the files are being read again, and the record with an id is from before that. */
     boolean isCurrent(long id) {
-        String reread = values.get(REREAD);
         long reading = Span.readingOf(id);
-        return reread == null || (reading > Long.parseLong(reread.replace(NEEDS_IDS, "")) && reading <= lastReading);
+        return rereading == null || (reading > rereading.lastReading() && reading <= lastReading);
     }
 
     /** Returns about how many lines the new files have, if they are like the largest file that has been read. */
@@ -320,11 +356,17 @@ public final class EventOffsets {
                 .orElse(0L);
     }
 
-    /** Returns the files that are being read again. */
+    /** Returns the files that are being read again, in the order in which they were read at first. */
     List<DataFile> rereadFiles(FileListing listing) {
         return listing.files().stream()
-                .filter(file -> readingOf(file.name()) instanceof Reading reading ? isCurrent(reading.nextId()) : true)
+                .filter(file -> !(readingOf(file.name()) instanceof Reading reading) || isCurrent(reading.nextId()))
+                .sorted(Comparator.comparingLong(this::rankOf))
                 .toList();
+    }
+
+    /** Returns a number that is greater for a file that was read later, or has not been read. */
+    long rankOf(DataFile file) {
+        return readingOf(file.name()) instanceof Reading reading ? reading.number() : Long.MAX_VALUE;
     }
 
     /** Returns a text that stands for all records that have been delivered, or an empty text. */
@@ -375,7 +417,8 @@ public final class EventOffsets {
                 reading.earlier().forEach(unused::remove);
             }
         }
-        unused.remove(acceptedReading());
+        unused.remove(readingIn(ACCEPTED));
+        unused.remove(readingIn(OUTDATED));
         unused.forEach(number -> Objects.requireNonNull(readings.remove(number)).delete(changes::put));
     }
 

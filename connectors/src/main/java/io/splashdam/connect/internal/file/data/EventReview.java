@@ -8,14 +8,15 @@ import io.splashdam.pipeline.connector.SourceRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +68,7 @@ public final class EventReview {
     }
 
     /** Finds the edits of a feed. New files are left to the source, unless it has stopped, so that they are usually parsed only once. */
-    private void checkFeed(LongConsumer correctedLines) throws IOException {
+    private void checkFeed(FeedCheck.CorrectionListener corrections) throws IOException {
         List<DataFile> unread =
                 listing.files().stream().filter(this::hasUnreadLines).toList();
         boolean isCompared =
@@ -77,7 +78,7 @@ public final class EventReview {
             return;
         }
         try (KnownEvents known = new KnownEvents(files, offsets, false);
-                FeedCheck check = new FeedCheck(files, offsets, known, correctedLines)) {
+                FeedCheck check = new FeedCheck(files, offsets, known, corrections)) {
             for (int i = 0; i < unread.size() && known.hasIds(); i++) {
                 DataFile file = unread.get(i);
                 if (check.check(file, overwritten.contains(file.name())).edit() instanceof String edit) {
@@ -120,19 +121,24 @@ public final class EventReview {
                     record -> offsets.foreign().isReplaced(record, writer),
                     fresh);
         }
-        checkFeed(any -> {});
+        Set<Long> outdated = new HashSet<>();
+        checkFeed((known, _) -> outdated.add(known));
         obstacles.addAll(FileListing.sentence(
                 unidentified,
                 "was overwritten and has no ids, so all records that it held would be replaced",
                 "were overwritten and have no ids, so all records that they held would be replaced"));
-        Predicate<SourceRecord> isReplaced = rereadFeed();
+        Predicate<SourceRecord> isReplaced = rereadFeed(outdated);
         return new InputReview(
                 Kind.FEED, edits, List.of(), obstacles, listing.describe(), isReplaced, offsets.appliedTo(committed));
     }
 
     /** Lets the files of a feed begin again. Selects the records that they have delivered, or whose ids they have. */
-    private Predicate<SourceRecord> rereadFeed() {
-        List<DataFile> reread = listing.files().stream().filter(this::isReread).toList();
+    private Predicate<SourceRecord> rereadFeed(Set<Long> outdated) {
+        // A correction may be in a file with any name, so the line that is read last wins.
+        List<DataFile> reread = listing.files().stream()
+                .filter(this::isReread)
+                .sorted(Comparator.comparing(this::hasUnreadLines).thenComparingLong(offsets::rankOf))
+                .toList();
         List<Span> held = new ArrayList<>();
         boolean needsIds = offsets.rereadNeedsIds();
         for (DataFile file : reread) {
@@ -148,10 +154,14 @@ public final class EventReview {
                     offsets.noteOverwritten();
                 }
             }
-            offsets.put(file.name(), FilePosition.unread(file));
         }
-        offsets.beginRereading(needsIds && files.comparesLines());
-        offsets.deleteUnusedReadings();
+        Map<Boolean, List<DataFile>> byUnread =
+                reread.stream().collect(Collectors.partitioningBy(this::hasUnreadLines));
+        offsets.beginRereading(
+                Objects.requireNonNull(byUnread.get(false)),
+                Objects.requireNonNull(byUnread.get(true)),
+                outdated,
+                needsIds);
         boolean isCompared = reread.stream().anyMatch(file -> offsets.comparesLines(file.name(), false));
         return new ReplacedRecords(new RecordIds(held), isCompared ? reread : List.of());
     }
@@ -176,12 +186,13 @@ public final class EventReview {
         @Override
         public boolean test(SourceRecord record) {
             try {
-                latest = latest != null ? latest : new LatestLines(files, compared);
+                latest = latest != null ? latest : new LatestLines(files, offsets, compared);
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }
             long mark = offsets.markOf(record);
-            return mark >= 0 && (held.indexOf(mark) >= 0 || (!compared.isEmpty() && latest.hasEvent(record)));
+            boolean isHeld = held.indexOf(mark) >= 0;
+            return mark >= 0 && (compared.isEmpty() ? isHeld : latest.replaces(record, isHeld));
         }
     }
 
@@ -210,7 +221,7 @@ public final class EventReview {
     /** An overwritten file begins its new reading, so that its earlier records are no longer missed. */
     private void acceptCorrections() throws IOException {
         Set<Long> corrected = new HashSet<>();
-        checkFeed(corrected::add);
+        checkFeed((_, line) -> corrected.add(line));
         offsets.accept(corrected);
         edited.stream().filter(file -> overwritten.contains(file.name())).forEach(offsets::onOverwritten);
     }

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,7 @@ final class FeedCheck implements AutoCloseable {
     private final DataFileOptions files;
     private final EventOffsets offsets;
     private final KnownEvents known;
-    private final LongConsumer correctedLines;
+    private final CorrectionListener corrections;
     private final DigestTable ahead = new DigestTable(KnownEvents.COLUMNS);
 
     /** Stands for the readings that have not begun. It counts down from a number that no reading has. */
@@ -54,12 +53,16 @@ final class FeedCheck implements AutoCloseable {
         }
     }
 
-    /** @param correctedLines receives the content of each line that corrects an event */
-    FeedCheck(DataFileOptions files, EventOffsets offsets, KnownEvents known, LongConsumer correctedLines) {
+    /** Receives the hashes of the two lines of each correction. */
+    interface CorrectionListener {
+        void onCorrection(long known, long corrected);
+    }
+
+    FeedCheck(DataFileOptions files, EventOffsets offsets, KnownEvents known, CorrectionListener corrections) {
         this.files = files;
         this.offsets = offsets;
         this.known = known;
-        this.correctedLines = correctedLines;
+        this.corrections = corrections;
     }
 
     /**
@@ -94,7 +97,7 @@ final class FeedCheck implements AutoCloseable {
     }
 
     private static String lacksIds(DataFile file) {
-        return file.name() + " was overwritten, and its lines have no ids";
+        return file.name() + " was overwritten, and its lines have no unique ids";
     }
 
     /** Receives the lines of one file. */
@@ -139,7 +142,9 @@ final class FeedCheck implements AutoCloseable {
             if (known.hasIds()) {
                 known.addTo(ahead, reading << Integer.SIZE);
             } else if (known.hasLine()) {
-                doubt(record, "equals a line of an earlier file, and has no id");
+                doubt(record, "equals a line of an earlier file, and the lines have no unique ids");
+            } else if (known.hasId()) {
+                doubt(record, "has the id of a line of an earlier file, but some lines lack an id or share one");
             } else if (hasUniqueKeys) {
                 hasUniqueKeys = known.addKey(record, keys);
                 if (repeatedKey == null && hasUniqueKeys && known.hasUniqueKey(record)) {
@@ -151,7 +156,7 @@ final class FeedCheck implements AutoCloseable {
         }
 
         private void onCorrected(SourceRecord record) {
-            correctedLines.accept(known.line().content());
+            corrections.onCorrection(known.knownContent(), known.line().content());
             if (correctedCount++ < MAX_SHOWN_LINES) {
                 shown.add(Map.entry(known.knownMark(), record));
             }
@@ -184,11 +189,15 @@ final class FeedCheck implements AutoCloseable {
             String examples = shown.stream()
                     .map(each -> describe(each.getValue(), stored.get(each.getKey())))
                     .collect(Collectors.joining("; "));
-            String hint = knownCount > 0 || correctedCount == 1
-                    ? ""
-                    : ". No known line is unchanged: if a column differs in each export, name it in ignore"
-                            + PipelineRemedies.inJava("ignoring") + ", and if these are other events, declare id"
-                            + PipelineRemedies.inJava("identifiedBy, withoutIds");
+            String hint = "";
+            if (knownCount == 0 && correctedCount > 1) {
+                hint = ". If a column differs in each export, name it in ignore" + PipelineRemedies.inJava("ignoring");
+            }
+            if (!files.ids().isDeclared()) {
+                hint +=
+                        ". If the column id does not identify events, as when it begins again in each file, declare id=COLUMNS or"
+                                + " id=none instead" + PipelineRemedies.inJava("identifiedBy, withoutIds");
+            }
             return file.name() + " corrects " + correctedCount + (correctedCount == 1 ? " event (" : " events (")
                     + examples + hint + ")";
         }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class FileComparison {
     private final DataFileOptions files;
     private final GrowingFiles growing;
+    private final String lastPath;
     private final SortedMap<String, FilePosition> positions = new TreeMap<>();
     private final SortedMap<String, FilePosition> unassigned = new TreeMap<>();
     private final SortedSet<String> edited = new TreeSet<>();
@@ -42,16 +43,21 @@ final class FileComparison {
     private final SortedSet<Long> lengths = new TreeSet<>();
     private long checkedBytes;
 
-    /** @param isRereading true if the files that have a position are read again, even if they begin like a file that is gone */
+    /**
+     * @param isRereading true if the files that have a position are read again, even if they begin like a file that is gone
+     * @param lastPath the greatest path that has delivered rows which replace earlier ones, or an empty text
+     */
     FileComparison(
             DataFileOptions files,
             Map<String, FilePosition> known,
             FileListing listing,
             GrowingFiles growing,
-            boolean isRereading)
+            boolean isRereading,
+            String lastPath)
             throws IOException {
         this.files = files;
         this.growing = growing;
+        this.lastPath = lastPath;
         known.forEach((name, position) -> {
             // A file that has given no records may change or vanish without an effect on the results.
             if (position.hasRecords()) {
@@ -160,6 +166,7 @@ final class FileComparison {
     private @Nullable String nameWith(Content content, DataFile file) {
         return namesByContent.getOrDefault(content, List.of()).stream()
                 .filter(name -> content.length() > 0 && unassigned.containsKey(name) && files.mayBeRenamed(name, file))
+                .filter(name -> !files.bringsRowsBack(name, file.name(), lastPath))
                 .findFirst()
                 .orElse(null);
     }

@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.file.data;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -10,17 +11,27 @@ import java.util.SortedMap;
 /**
  * Holds the files that were selected at one time.
  *
- * @param byName the files in the order in which they are read
+ * @param isByArrival true if the files are read in the order of their modification times instead of their paths
  * @param listedMs when the listing began
  * @param quietMs for how long no file has been added or removed, at least
  * @param unfinishedJobs names the folders of a mirror that Spark or Hadoop is still writing
  */
-record FileListing(SortedMap<String, DataFile> byName, long listedMs, long quietMs, List<String> unfinishedJobs) {
+record FileListing(
+        SortedMap<String, DataFile> byName,
+        boolean isByArrival,
+        long listedMs,
+        long quietMs,
+        List<String> unfinishedJobs) {
     private static final int MAX_NAMED_FILES = 3;
     private static final List<String> UNITS = List.of("kB", "MB", "GB", "TB");
 
+    /** Returns the files in the order in which they are read. */
     Collection<DataFile> files() {
-        return byName.values();
+        return isByArrival
+                ? byName.values().stream()
+                        .sorted(Comparator.comparingLong(file -> file.stamp().writtenNs()))
+                        .toList()
+                : byName.values();
     }
 
     DataFile get(String name) {

@@ -80,7 +80,7 @@ public final class FileWatch {
                 .map(folder -> "a job is still writing " + files.pattern() + ", because there is a folder "
                         + folder.normalized())
                 .toList();
-        return new FileListing(byName, startMs, listedMs - sameNamesSinceMs, jobs);
+        return new FileListing(byName, files.isInOrderOfArrival(), startMs, listedMs - sameNamesSinceMs, jobs);
     }
 
     private Look look(String name, FileStamp stamp) {

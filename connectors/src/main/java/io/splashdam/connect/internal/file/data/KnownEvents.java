@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Knows the events that a feed has delivered. It is derived from the topic, and is kept between runs. Owned by one thread.
  *
- * <p>If the lines have ids, it maps each id to the content and the mark of its line. Otherwise it only has the lines and their keys, so
+ * <p>If the lines have ids, it maps each id to the content and the mark of its line. Otherwise it only has the lines, their keys and any ids, so
  * that the source can ask when one of them returns.
  */
 final class KnownEvents implements AutoCloseable {
@@ -59,6 +59,7 @@ final class KnownEvents implements AutoCloseable {
     private boolean mayBeKept;
     private @Nullable Digest id;
     private long knownMark;
+    private long knownContent;
 
     /** @param isOfSource false for a review, which returns a kept index as it was, and keeps no new one */
     KnownEvents(DataFileOptions files, EventOffsets offsets, boolean isOfSource) {
@@ -199,10 +200,16 @@ final class KnownEvents implements AutoCloseable {
         if (!files.ids().isDeclared() && Span.readingOf(knownMark) == reading) {
             return Verdict.REPEATS_ID;
         }
-        boolean isKnown = events.get(slot, CONTENT) == line.content()
-                || accepted.contains(line.content())
-                || accepted.contains(ContentChecksum.hash(record.value()));
-        return isKnown ? Verdict.KNOWN : Verdict.CORRECTED;
+        knownContent = events.get(slot, CONTENT);
+        return knownContent == line.content() || isAmong(accepted, record, line.content())
+                ? Verdict.KNOWN
+                : Verdict.CORRECTED;
+    }
+
+    /** Earlier releases have listed the accepted lines by the hashes of their bytes. */
+    static boolean isAmong(Set<Long> accepted, SourceRecord record, long content) {
+        return !accepted.isEmpty()
+                && (accepted.contains(content) || accepted.contains(ContentChecksum.hash(record.value())));
     }
 
     /** Returns the digests of the line that was judged last. */
@@ -221,6 +228,11 @@ final class KnownEvents implements AutoCloseable {
         return knownMark;
     }
 
+    /** Returns the hash of the content of that record. */
+    long knownContent() {
+        return knownContent;
+    }
+
     /** Notes that the topic has got the line that was judged last. */
     void add(SourceRecord record, long mark) {
         if (hasIds) {
@@ -228,6 +240,9 @@ final class KnownEvents implements AutoCloseable {
             return;
         }
         table.add(Digest.of(line.content(), 0));
+        if (id != null) {
+            table.add(id);
+        }
         if (table.find(KEYS_REPEAT) == DigestTable.MISSING && !addKey(record, table)) {
             table.add(KEYS_REPEAT);
         }
@@ -254,6 +269,11 @@ final class KnownEvents implements AutoCloseable {
     /** Returns true if lines have no ids, and the topic has one that equals the line that was judged last. */
     boolean hasLine() {
         return table.find(Digest.of(line.content(), 0)) != DigestTable.MISSING;
+    }
+
+    /** Returns true if the topic has a line with the id of the line that was judged last, although ids are missing or repeat. */
+    boolean hasId() {
+        return id != null && table.find(id) != DigestTable.MISSING;
     }
 
     /** Returns true if lines have no ids, the topic has the key of a record, and no key occurs twice in it. */

@@ -83,8 +83,10 @@ final class NewLines implements AutoCloseable {
             return;
         }
         KnownEvents events = known != null ? known : open(listing);
+        // Reading the latest lines has been a check of all files.
+        isChecked = latest != null && latest.doubt() == null;
         if (isCheckDue || isOverwritten || (!events.hasIds() && isUnread(file))) {
-            try (FeedCheck check = new FeedCheck(files, offsets, events, any -> {})) {
+            try (FeedCheck check = new FeedCheck(files, offsets, events, (_, _) -> {})) {
                 isCheckDue = false;
                 check.check(file, isOverwritten).expectNone(files);
             }
@@ -94,7 +96,7 @@ final class NewLines implements AutoCloseable {
 
     private KnownEvents open(FileListing listing) throws IOException {
         if (offsets.isRereading()) {
-            latest = new LatestLines(files, offsets.rereadFiles(listing));
+            latest = new LatestLines(files, offsets, offsets.rereadFiles(listing));
             if (latest.doubt() instanceof String doubt && offsets.rereadNeedsIds()) {
                 throw EventIds.question(doubt);
             }
@@ -134,7 +136,8 @@ final class NewLines implements AutoCloseable {
             }
             Verdict verdict = events.judge(record, reading.number(), null);
             lacksFirstRow |= isFirstRow(record);
-            if (latest != null && latest.isOutdated(events.id(), events.line().content())) {
+            if (latest != null
+                    && !latest.counts(events.id(), record, events.line().content(), reading.number())) {
                 reading.onSkipped();
             } else if (verdict == Verdict.NEW) {
                 long mark = reading.nextId();

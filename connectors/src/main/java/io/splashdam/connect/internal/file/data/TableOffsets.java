@@ -1,6 +1,7 @@
 package io.splashdam.connect.internal.file.data;
 
 import io.splashdam.connect.internal.file.data.FilePosition.Content;
+import io.splashdam.connect.internal.file.data.FilePosition.State;
 import io.splashdam.connect.internal.file.read.RecordSettings;
 import io.splashdam.connect.internal.table.TableComparison;
 import io.splashdam.connect.internal.table.WriterId;
@@ -18,21 +19,19 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the source offsets of data files with the rows of a table, except those of {@link TableComparison}. Owned by one thread.
  *
  * <pre>
- *   table-file:PATH   a {@link FilePosition} with the whole file, as the latest reading has found it
+ *   table-file:PATH   a {@link FilePosition} with the whole file, as the latest reading has found it. It is
+ *                     READING while the rows of this file of a feed are being applied
  *   table-state       first               no reading has been completed
  *                     changing            the topic may not have all rows of these files
  *                     complete SETTINGS   the topic has the rows of these files, in this format
  *   table-revision    the latest change of a mirror since the first complete reading
  *   table-gone        the greatest path of a feed that has been read, and is gone
- *   table-from        the first file of a feed that the latest reading applies; the files before it had not changed
  *   table-feed        the latest change of a feed. Its topic may have rows that the files do not have
  * </pre>
  */
@@ -42,7 +41,6 @@ public final class TableOffsets {
     private static final String REVISION = "table-revision";
     private static final String FEED = "table-feed";
     private static final String GONE = "table-gone";
-    private static final String FROM = "table-from";
     private static final String FIRST = "first";
     private static final String CHANGING = "changing";
 
@@ -55,7 +53,6 @@ public final class TableOffsets {
     private final FilesPlace place;
     private @Nullable String state;
     private String gone;
-    private String from;
 
     public TableOffsets(DataFileOptions files, Map<String, String> committed) throws IOException {
         this.files = files;
@@ -63,7 +60,6 @@ public final class TableOffsets {
         this.committed = committed;
         this.state = committed.get(STATE);
         this.gone = committed.getOrDefault(GONE, "");
-        this.from = committed.getOrDefault(FROM, "");
         this.writer = new WriterId(committed);
         this.foreign = new ForeignOffsets(files, committed, key -> committed.containsKey(STATE) && isOwn(key));
         this.place = new FilesPlace(files, committed);
@@ -209,59 +205,78 @@ public final class TableOffsets {
     }
 
     /**
-     * Returns the files whose rows a reading applies. A feed leaves out the unchanged files before the first changed one, because
-     * later files that are gone may have replaced their rows.
+     * Returns the files whose rows a reading applies. A feed leaves out an unchanged file if a newer one may have replaced its rows, and
+     * cannot be applied after it.
      *
      * @throws EditedInputException if a file has arrived too late
      */
     List<DataFile> filesToRead(FileListing listing, SortedMap<String, FilePosition> present) throws IOException {
-        String latestGone = latestGone(present);
-        if (files.isMirror() || latestGone.isEmpty()) {
+        Map<String, String> renamed = renamed(present);
+        String latestGone = latestGone(present, renamed);
+        boolean hasOtherFormat = !isComplete() && !isFirstReading() && !CHANGING.equals(state);
+        if (files.isMirror() || hasOtherFormat || (latestGone.isEmpty() && !files.isInOrderOfArrival())) {
             return List.copyOf(listing.files());
         }
         List<DataFile> applied = new ArrayList<>();
         for (DataFile file : listing.files()) {
+            FilePosition read = positions.get(renamed.getOrDefault(file.name(), file.name()));
             Content content = contentOf(present.get(file.name()));
-            boolean isRenamed = !positions.containsKey(file.name()) && isOfGoneFile(content, present);
-            boolean isChanged =
-                    content.length() > 0 && !isRenamed && !content.equals(contentOf(positions.get(file.name())));
+            boolean isChanged = content.length() > 0 && !content.equals(contentOf(read));
             if (isChanged) {
                 files.expectInOrder(file.name(), latestGone);
             }
-            boolean isInterrupted = !isComplete() && file.name().compareTo(from) >= 0;
-            if (isChanged || isInterrupted || !applied.isEmpty()) {
+            boolean follows = !applied.isEmpty() && !files.isInOrderOfArrival();
+            if (isChanged || follows || (read != null && read.state() == State.READING)) {
                 applied.add(file);
             }
         }
         return applied;
     }
 
-    private boolean isOfGoneFile(Content content, SortedMap<String, FilePosition> present) {
-        return positions.entrySet().stream()
-                .anyMatch(read -> !present.containsKey(read.getKey())
-                        && read.getValue().content().equals(content));
+    /** Returns the earlier name of each file that has been renamed. */
+    private Map<String, String> renamed(SortedMap<String, FilePosition> present) {
+        Map<Content, String> absent = new HashMap<>();
+        positions.forEach((name, read) -> {
+            if (!present.containsKey(name)) {
+                absent.put(read.content(), name);
+            }
+        });
+        String latest = positions.isEmpty() ? gone : greater(gone, positions.lastKey());
+        Map<String, String> renamed = new HashMap<>();
+        present.forEach((name, position) -> {
+            String earlier = positions.containsKey(name) ? null : absent.get(position.content());
+            if (earlier != null && !files.bringsRowsBack(earlier, name, latest)) {
+                renamed.put(name, earlier);
+            }
+        });
+        return renamed;
     }
 
-    /** A file that has been renamed is not gone. */
-    private String latestGone(SortedMap<String, FilePosition> present) {
-        Set<Content> contents =
-                present.values().stream().map(FilePosition::content).collect(Collectors.toSet());
-        Stream<String> names = positions.entrySet().stream()
-                .filter(read ->
-                        !present.containsKey(read.getKey()) && read.getValue().length() > 0)
-                .filter(read -> !contents.contains(read.getValue().content()))
-                .map(Map.Entry::getKey);
-        return names.reduce(gone, (first, second) -> first.compareTo(second) < 0 ? second : first);
+    private String latestGone(SortedMap<String, FilePosition> present, Map<String, String> renamed) {
+        Set<String> earlierNames = Set.copyOf(renamed.values());
+        return positions.entrySet().stream()
+                .filter(read -> !present.containsKey(read.getKey()) && !earlierNames.contains(read.getKey()))
+                .filter(read -> read.getValue().length() > 0)
+                .map(Map.Entry::getKey)
+                .reduce(gone, TableOffsets::greater);
+    }
+
+    private static String greater(String first, String second) {
+        return first.compareTo(second) < 0 ? second : first;
     }
 
     /** Called before the first changed row of some files is written. */
     void onChanging(
             FileListing listing, List<DataFile> applied, SortedMap<String, FilePosition> present, SourceOutput output) {
-        if (!files.isMirror() && !latestGone(present).isEmpty()) {
-            gone = latestGone(present);
-            from = applied.isEmpty() ? from : applied.getFirst().name();
+        String latestGone = latestGone(present, renamed(present));
+        if (!files.isMirror() && !latestGone.equals(gone)) {
+            gone = latestGone;
             output.setOffset(GONE, gone);
-            output.setOffset(FROM, from);
+        }
+        SortedMap<String, FilePosition> begun = new TreeMap<>(present);
+        if (!files.isMirror()) {
+            applied.forEach(file ->
+                    begun.computeIfPresent(file.name(), (_, read) -> read.advancedTo(read.content(), 1, false)));
         }
         if (!isFirstReading()) {
             String revision = revision(present);
@@ -270,12 +285,15 @@ public final class TableOffsets {
             }
             setState(CHANGING, output);
         }
-        update(present, output);
+        update(begun, output);
         place.store(listing, output);
     }
 
     /** Called when the topic has all rows. */
     void onComplete(SourceOutput output) {
+        SortedMap<String, FilePosition> finished = new TreeMap<>(positions);
+        finished.replaceAll((_, read) -> read.advancedTo(read.content(), 1, true));
+        update(finished, output);
         setState(complete, output);
     }
 
