@@ -118,7 +118,7 @@ class BucketSourceIT {
 
     @Test
     void anOverwrittenObjectOfAFeedDeliversItsNewRecords() throws IOException {
-        DataFiles files = DataFiles.feed(bucket + "/export.txt");
+        DataFiles files = DataFiles.feed(bucket + "/export.txt").identifiedBy("*");
         put("export.txt", "a\nb\n");
         run(files);
 
@@ -143,7 +143,8 @@ class BucketSourceIT {
 
     @Test
     void aFeedMovesItsObjects() throws IOException {
-        DataFiles files = DataFiles.feed(bucket + "/in").movingTo(bucket + "/in/done");
+        DataFiles files =
+                DataFiles.feed(bucket + "/in").movingTo(bucket + "/in/done").withoutIds();
         put("in/a.txt", "first");
         run(files);
         put("in/a.txt", "second");

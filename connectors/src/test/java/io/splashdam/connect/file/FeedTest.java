@@ -377,15 +377,17 @@ class FeedTest extends DataFilesFixture {
     }
 
     @Test
-    void aFileWithoutIdsIsReplacedAsAWholeIfTheUserAllowsIt() throws IOException {
+    void aFileWithoutIdsIsReplacedAsAWhole() throws IOException {
         header = "item,cents";
-        runAll("tea,3 cup,9");
-        export("tea,4 cup,9");
+        runAll("tea,3 cup,9 jam,5");
+        export("cup,9 jam,5 tea,4");
         assertThat(review(feed).obstacles()).singleElement().asString().contains("all records that it held");
+        export("tea,4 cup,9 jam,5");
+        assertNoFindings(feed);
 
         reread(feed);
 
-        assertTopic("tea,4 cup,9");
+        assertTopic("tea,4 cup,9 jam,5");
     }
 
     @Test

@@ -136,10 +136,10 @@ public final class EventFileSource implements Source {
     }
 
     private void store(SourceOutput output) {
-        if (!isStarting && offsets.isRereading()) {
+        if (!isStarting && offsets.feed().isRereading()) {
             // The index lacks the records that have not been replaced.
             lines.close();
-            offsets.endRereading();
+            offsets.feed().endRereading();
         }
         if (mirrored != null && offsets.hasChanges()) {
             place.store(mirrored, output);
@@ -361,8 +361,8 @@ public final class EventFileSource implements Source {
             // The changed lines of an overwritten file are corrections if they are compared.
             boolean isNew =
                     isOverwritten ? !files.comparesLines() : !positionOf(file).hasRecords();
-            if (replacesRows() && isNew && !offsets.isRereading()) {
-                files.expectInOrder(file.name(), offsets.lastPath());
+            if (replacesRows() && isNew && !offsets.feed().isRereading()) {
+                files.expectInOrder(file.name(), offsets.feed().lastPath());
             }
             lines.admit(file, isOverwritten, Objects.requireNonNull(listed), mayReadTopic);
         } catch (RetriableFailure e) {
@@ -406,7 +406,7 @@ public final class EventFileSource implements Source {
                 file.name(), hadRecords || !reading.isEmpty() ? open.position().withRecords() : open.position());
         offsets.onRead(reading);
         if (replacesRows() && !reading.isEmpty() && !moved.contains(file.name())) {
-            offsets.onRowsOf(file.name());
+            offsets.feed().onRowsOf(file.name());
         }
         return result;
     }

@@ -1,10 +1,15 @@
 package io.splashdam.connect.internal.file.data;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.splashdam.connect.internal.file.data.FilePosition.State;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.InputReview.Kind;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.index.Digest;
+import io.splashdam.pipeline.internal.index.DigestTable;
+import io.splashdam.pipeline.internal.index.Digester;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -15,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -71,9 +78,9 @@ public final class EventReview {
     private void checkFeed(FeedCheck.CorrectionListener corrections) throws IOException {
         List<DataFile> unread =
                 listing.files().stream().filter(this::hasUnreadLines).toList();
-        boolean isCompared =
-                unread.stream().anyMatch(file -> offsets.comparesLines(file.name(), overwritten.contains(file.name())));
-        if (!isCompared || offsets.isRereading() || (overwritten.isEmpty() && !hasUnfinishedFile)) {
+        boolean isCompared = unread.stream()
+                .anyMatch(file -> offsets.feed().comparesLines(file.name(), overwritten.contains(file.name())));
+        if (!isCompared || offsets.feed().isRereading() || (overwritten.isEmpty() && !hasUnfinishedFile)) {
             unidentified.addAll(files.comparesLines() ? Set.of() : overwritten);
             return;
         }
@@ -123,8 +130,14 @@ public final class EventReview {
         }
         Set<Long> outdated = new HashSet<>();
         checkFeed((known, _) -> outdated.add(known));
+        List<String> replacedWhole = new ArrayList<>();
+        for (String name : unidentified) {
+            if (files.ids().isDeclared() || !hasMostLinesInPlace(listing.get(name))) {
+                replacedWhole.add(name);
+            }
+        }
         obstacles.addAll(FileListing.sentence(
-                unidentified,
+                replacedWhole,
                 "was overwritten and has no ids, so all records that it held would be replaced",
                 "were overwritten and have no ids, so all records that they held would be replaced"));
         Predicate<SourceRecord> isReplaced = rereadFeed(outdated);
@@ -132,15 +145,40 @@ public final class EventReview {
                 Kind.FEED, edits, List.of(), obstacles, listing.describe(), isReplaced, offsets.appliedTo(committed));
     }
 
+    /** Returns true if reading a file again needs no further permission, because only a few of its lines have been edited. */
+    private boolean hasMostLinesInPlace(DataFile file) throws IOException {
+        Reading reading = offsets.readingOf(file.name());
+        RecordIds held = new RecordIds(reading == null ? List.of() : reading.held());
+        var digester = new Digester();
+        Function<SourceRecord, Digest> digest = record -> digester.add(record.value())
+                .add(FeedCheck.lineOf(record).getBytes(UTF_8))
+                .finish();
+        var kept = new LongAdder();
+        try (DigestTable lines = new DigestTable(0)) {
+            files.context().history().read(0, record -> {
+                if (held.indexOf(offsets.markOf(record)) >= 0) {
+                    lines.add(digest.apply(record));
+                }
+                return true;
+            });
+            DataFileReader.readAll(
+                    files,
+                    file,
+                    FilePosition.unread(file),
+                    record -> kept.add(lines.find(digest.apply(record)) == DigestTable.MISSING ? 0 : 1));
+            return 2 * kept.sum() > lines.size();
+        }
+    }
+
     /** Lets the files of a feed begin again. Selects the records that they have delivered, or whose ids they have. */
     private Predicate<SourceRecord> rereadFeed(Set<Long> outdated) {
         // A correction may be in a file with any name, so the line that is read last wins.
         List<DataFile> reread = listing.files().stream()
                 .filter(this::isReread)
-                .sorted(Comparator.comparing(this::hasUnreadLines).thenComparingLong(offsets::rankOf))
+                .sorted(Comparator.comparing(this::hasUnreadLines).thenComparingLong(offsets.feed()::rankOf))
                 .toList();
         List<Span> held = new ArrayList<>();
-        boolean needsIds = offsets.rereadNeedsIds();
+        boolean needsIds = offsets.feed().rereadNeedsIds();
         for (DataFile file : reread) {
             Reading reading = offsets.readingOf(file.name());
             if (overwritten.contains(file.name()) && !unidentified.contains(file.name())) {
@@ -157,12 +195,13 @@ public final class EventReview {
         }
         Map<Boolean, List<DataFile>> byUnread =
                 reread.stream().collect(Collectors.partitioningBy(this::hasUnreadLines));
-        offsets.beginRereading(
-                Objects.requireNonNull(byUnread.get(false)),
-                Objects.requireNonNull(byUnread.get(true)),
-                outdated,
-                needsIds);
-        boolean isCompared = reread.stream().anyMatch(file -> offsets.comparesLines(file.name(), false));
+        offsets.feed()
+                .beginRereading(
+                        Objects.requireNonNull(byUnread.get(false)),
+                        Objects.requireNonNull(byUnread.get(true)),
+                        outdated,
+                        needsIds);
+        boolean isCompared = reread.stream().anyMatch(file -> offsets.feed().comparesLines(file.name(), false));
         return new ReplacedRecords(new RecordIds(held), isCompared ? reread : List.of());
     }
 
@@ -222,7 +261,7 @@ public final class EventReview {
     private void acceptCorrections() throws IOException {
         Set<Long> corrected = new HashSet<>();
         checkFeed((_, line) -> corrected.add(line));
-        offsets.accept(corrected);
+        offsets.feed().accept(corrected);
         edited.stream().filter(file -> overwritten.contains(file.name())).forEach(offsets::onOverwritten);
     }
 }

@@ -96,8 +96,9 @@ final class FeedCheck implements AutoCloseable {
         }
     }
 
-    private static String lacksIds(DataFile file) {
-        return file.name() + " was overwritten, and its lines have no unique ids";
+    private String lacksIds(DataFile file) {
+        return file.name() + " was overwritten (if you have only corrected lines, use "
+                + PipelineRemedies.reread(files.context().name()) + "), and its lines have no unique ids";
     }
 
     /** Receives the lines of one file. */
@@ -217,7 +218,8 @@ final class FeedCheck implements AutoCloseable {
         }
     }
 
-    private static String lineOf(SourceRecord record) {
+    /** Returns a text such as {@code line 17}. */
+    static String lineOf(SourceRecord record) {
         return String.valueOf(LineHeader.describe(LineHeader.find(record.headers())))
                 .replaceFirst(".* (line|row) ", "$1 ");
     }

@@ -66,9 +66,11 @@ final class KnownEvents implements AutoCloseable {
         this.files = files;
         this.offsets = offsets;
         this.line = files.lineDigests();
-        this.accepted = offsets.acceptedLines();
-        this.store =
-                files.context().history() instanceof IndexedHistory indexed && !offsets.isRereading() ? indexed : null;
+        this.accepted = offsets.feed().acceptedLines();
+        this.store = files.context().history() instanceof IndexedHistory indexed
+                        && !offsets.feed().isRereading()
+                ? indexed
+                : null;
         this.beginning = store == null ? "" : store.beginning();
         DigestTable kept = store == null ? null : store.directory().take(label(), COLUMNS);
         this.table = kept != null
@@ -87,7 +89,7 @@ final class KnownEvents implements AutoCloseable {
         return String.join(
                 "\n",
                 "events 1",
-                offsets.version(),
+                offsets.feed().version(),
                 beginning,
                 files.ids().toString(),
                 files.format().key(),
@@ -95,7 +97,7 @@ final class KnownEvents implements AutoCloseable {
     }
 
     private void readTopic() {
-        RecordIds held = new RecordIds(offsets.readings().stream()
+        RecordIds held = new RecordIds(offsets.readings().values().stream()
                 .flatMap(reading -> reading.held().stream())
                 .toList());
         BitSet found = new BitSet();
@@ -103,7 +105,7 @@ final class KnownEvents implements AutoCloseable {
         if (!hasIds) {
             readTopic(held, found);
         }
-        for (Reading reading : offsets.readings()) {
+        for (Reading reading : offsets.readings().values()) {
             long count = held.countMissing(new RecordIds(reading.held()), found);
             if (count > 0) {
                 table.set(table.add(missingKeyOf(reading)), CONTENT, count);
@@ -117,7 +119,7 @@ final class KnownEvents implements AutoCloseable {
         boolean hadIds = hasIds;
         files.context().history().read(0, record -> {
             long mark = offsets.markOf(record);
-            if (mark >= 0 && offsets.isCurrent(mark) && addStored(record, mark) && held.indexOf(mark) >= 0) {
+            if (mark >= 0 && offsets.feed().isCurrent(mark) && addStored(record, mark) && held.indexOf(mark) >= 0) {
                 found.set(Math.toIntExact(held.indexOf(mark)));
             }
             return hasIds == hadIds;
@@ -302,7 +304,7 @@ final class KnownEvents implements AutoCloseable {
     /** Keeps the index for the present offsets. It is used again only if these have been committed. */
     @Override
     public void close() {
-        if (store != null && mayBeKept && !offsets.version().isEmpty()) {
+        if (store != null && mayBeKept && !offsets.feed().version().isEmpty()) {
             store.directory().keep(label(), table);
         }
         table.close();

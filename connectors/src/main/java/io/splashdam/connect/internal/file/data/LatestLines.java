@@ -30,20 +30,20 @@ final class LatestLines implements AutoCloseable {
     LatestLines(DataFileOptions files, EventOffsets offsets, List<DataFile> reread) throws IOException {
         this.files = files;
         this.offsets = offsets;
-        this.accepted = offsets.acceptedLines();
-        this.outdated = offsets.outdatedLines();
+        this.accepted = offsets.feed().acceptedLines();
+        this.outdated = offsets.feed().outdatedLines();
         this.line = files.lineDigests();
         for (int i = 0; i < reread.size() && doubt == null; i++) {
             DataFile file = reread.get(i);
             // Each file that has no reading yet needs a number of its own.
-            long reading = Math.min(offsets.rankOf(file), Long.MAX_VALUE - i);
+            long reading = Math.min(offsets.feed().rankOf(file), Long.MAX_VALUE - i);
             DataFileReader.readAll(files, file, FilePosition.unread(file), record -> add(record, file, reading));
         }
     }
 
     private void add(SourceRecord record, DataFile file, long reading) {
         Digest id = doubt == null ? line.read(record) : null;
-        if (id != null && hasLost(record, line.content(), offsets.repeatsReadFile(reading))) {
+        if (id != null && hasLost(record, line.content(), offsets.feed().repeatsReadFile(reading))) {
             return;
         }
         long slot = id == null ? DigestTable.MISSING : events.add(id);
@@ -86,7 +86,7 @@ final class LatestLines implements AutoCloseable {
         }
         long slot = events.find(id);
         return slot == DigestTable.MISSING
-                ? !hasLost(record, content, offsets.repeatsReadFile(reading))
+                ? !hasLost(record, content, offsets.feed().repeatsReadFile(reading))
                 : events.get(slot, CONTENT) == content;
     }
 

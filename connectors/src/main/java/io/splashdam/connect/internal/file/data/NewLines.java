@@ -53,7 +53,7 @@ final class NewLines implements AutoCloseable {
 
     /** Returns true if {@link #admit} may read the topic. */
     boolean needsHistory(DataFile file, boolean isOverwritten) {
-        if (!offsets.comparesLines(file.name(), isOverwritten)) {
+        if (!offsets.feed().comparesLines(file.name(), isOverwritten)) {
             return false;
         }
         // A check that finds a correction reads the corrected record.
@@ -72,7 +72,7 @@ final class NewLines implements AutoCloseable {
      * @throws EditedInputException if the user has to decide about its lines
      */
     void admit(DataFile file, boolean isOverwritten, FileListing listing, boolean mayReadTopic) throws IOException {
-        boolean compares = offsets.comparesLines(file.name(), isOverwritten);
+        boolean compares = offsets.feed().comparesLines(file.name(), isOverwritten);
         if (known != null && (!compares || (mayReadTopic && known.isOutgrown()))) {
             known.discard();
             close();
@@ -95,9 +95,9 @@ final class NewLines implements AutoCloseable {
     }
 
     private KnownEvents open(FileListing listing) throws IOException {
-        if (offsets.isRereading()) {
-            latest = new LatestLines(files, offsets, offsets.rereadFiles(listing));
-            if (latest.doubt() instanceof String doubt && offsets.rereadNeedsIds()) {
+        if (offsets.feed().isRereading()) {
+            latest = new LatestLines(files, offsets, offsets.feed().rereadFiles(listing));
+            if (latest.doubt() instanceof String doubt && offsets.feed().rereadNeedsIds()) {
                 throw EventIds.question(doubt);
             }
         }
@@ -106,16 +106,16 @@ final class NewLines implements AutoCloseable {
         if (latest != null && latest.doubt() != null && events.hasIds()) {
             events.giveUpIds();
         }
-        events.expect(offsets.estimateUnreadLines(listing));
+        events.expect(offsets.feed().estimateUnreadLines(listing));
         return events;
     }
 
     /** Returns the output for some lines of the file that was admitted last. */
     SourceOutput outputOf(Reading reading, boolean isFirstCall, SourceOutput target) {
         if (isFirstCall) {
-            rejected = known == null ? Set.of() : offsets.rejectedBefore(reading);
+            rejected = known == null ? Set.of() : offsets.feed().rejectedBefore(reading);
         }
-        offsets.changeVersion(known != null);
+        offsets.feed().changeVersion(known != null);
         return new Output(reading, target);
     }
 

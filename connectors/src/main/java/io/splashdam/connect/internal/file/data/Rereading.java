@@ -1,5 +1,7 @@
 package io.splashdam.connect.internal.file.data;
 
+import java.io.IOException;
+
 /**
  * Says that the files of a feed are being read again. It is stored as {@code LAST FIRST_UNREAD NEEDS_IDS}. Immutable.
  *
@@ -8,11 +10,11 @@ package io.splashdam.connect.internal.file.data;
  * @param needsIds true if the files hold records that only their ids can find
  */
 record Rereading(long lastReading, long firstUnread, boolean needsIds) {
-    static Rereading parse(String text) {
-        String[] words = text.split(" ", -1);
-        if (words.length != 3) {
-            throw new IllegalArgumentException("Expected a new reading, but got " + text);
+    static Rereading parse(String text) throws IOException {
+        if (!text.matches("\\d+ \\d+ (true|false)")) {
+            throw FilePosition.unknownFormat(text, new IllegalArgumentException("Expected a new reading"));
         }
+        String[] words = text.split(" ", -1);
         return new Rereading(Long.parseLong(words[0]), Long.parseLong(words[1]), Boolean.parseBoolean(words[2]));
     }
 
