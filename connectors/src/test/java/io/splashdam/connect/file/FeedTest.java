@@ -1,10 +1,12 @@
 package io.splashdam.connect.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.TestSource;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.internal.file.read.ContentChecksum;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -441,6 +443,21 @@ class FeedTest extends DataFilesFixture {
 
         runAll("4 3 / 5 4 3");
         assertTopic("3 4 5");
+    }
+
+    /** Commit 14e5a5244 has listed each record of an overwritten file, and each accepted line by the hash of its bytes. */
+    @Test
+    void theOffsetsOfAnEarlierReleaseContinue() throws IOException {
+        runAll("1 2 / 2 3");
+        String accepted = Long.toString(ContentChecksum.hash("{\"id\":\"2\",\"n\":\"c\"}".getBytes(UTF_8)), 36);
+        out.offsets.keySet().removeAll(List.of("event-repeats:2", "event-export:", "event-version"));
+        out.offsets.put("event-export:13-1f " + path("a"), "read");
+        out.offsets.put("event-spans:2:0", "1z141z5+1@0=" + accepted + " 3y283y8+1@0");
+
+        runAll("2,c 3 4");
+        reread(feed);
+
+        assertTopic("1 2 3 4");
     }
 
     @Test

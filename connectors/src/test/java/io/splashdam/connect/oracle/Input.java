@@ -101,6 +101,7 @@ record Input(String name, int partitions, String layout, List<List<Row>> files) 
                     name,
                     DataFiles.feed(directory.resolve(name))
                             .movingTo(directory.resolve(name).resolve("done"))
+                            .withoutIds()
                             .as(format));
         }
     }

@@ -403,6 +403,7 @@ class UnsortedFilesIT {
     private static SourceConnector inbox(Path directory) throws IOException {
         return DataFiles.feed(Files.createDirectories(directory.resolve("inbox")))
                 .movingTo(directory.resolve("inbox/done"))
+                .withoutIds()
                 .withSettleMs(100)
                 .as(CsvLines.of("shop"));
     }

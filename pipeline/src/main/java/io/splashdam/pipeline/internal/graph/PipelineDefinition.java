@@ -2,15 +2,10 @@ package io.splashdam.pipeline.internal.graph;
 
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
-import io.splashdam.pipeline.internal.index.IndexDirectory;
-import io.splashdam.pipeline.internal.task.SourceTopic;
 import io.splashdam.streams.Application;
 import io.splashdam.streams.StreamsConfig;
-import io.splashdam.streams.engine.log.HostBroker;
-import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.TopologyOutline;
 import io.splashdam.streams.errors.TopologyException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -120,16 +115,6 @@ public record PipelineDefinition(PipelineSettings settings, PartGraph graph) {
     /** Returns the id of the pipeline, under which the progress of its connectors is stored. */
     public String id() {
         return graph.id();
-    }
-
-    /** Returns what a source has to know about its topic. This can ask the targets of the sinks that read the topic. */
-    public SourceTopic topicOf(ConnectorDefinition source, LogClient logClient) {
-        String given = settings.shared().get("state.dir");
-        HostBroker host = logClient.host();
-        Path state = given != null ? Path.of(given) : host == null ? null : host.stateDirectory();
-        // No id of an application has this character, so no reset takes the directory for its own.
-        IndexDirectory index = state == null ? null : new IndexDirectory(state.resolve(id() + "@" + source.name()));
-        return new SourceTopic(graph.isOnlyTable(source.topic()), graph.repeatsIn(source.topic()), index);
     }
 
     /** Returns the settings of Kafka's clients that all applications and connectors share. */

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -81,6 +82,14 @@ final class Effects {
         return !hasPluginSource(topic)
                 && (pending.flatMap(boundary -> boundary.of(topic)).isPresent()
                         || chain.processed().containsKey(topic));
+    }
+
+    /** Returns the offsets of an input topic up to which the recipients get no results again. */
+    Map<TopicPartition, Long> processedOf(String topic) {
+        List<Long> offsets = chain.processed().getOrDefault(topic, List.of());
+        return IntStream.range(0, offsets.size())
+                .boxed()
+                .collect(Collectors.toMap(number -> new TopicPartition(topic, number), offsets::get));
     }
 
     /** Kafka Connect starts after the replay, so all records that a plugin reads again are new input. */

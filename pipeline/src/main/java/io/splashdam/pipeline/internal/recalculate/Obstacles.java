@@ -63,7 +63,7 @@ final class Obstacles {
         }
         plan.rereads().obstacleToRewriting(topic).ifPresent(found::add);
         if (plan.needsItsOrder(topic)) {
-            found.addAll(plan.rereads().obstaclesToOrder(topic));
+            found.addAll(plan.rereads().obstaclesToOrder(topic, plan.effects().processedOf(topic)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.reread.InputTopic;
@@ -9,6 +10,7 @@ import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.runtime.RowTimes;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,17 +72,28 @@ final class Rereads {
         return Optional.of(new Obstacle("topic." + topic, reason, false));
     }
 
-    /** Returns the obstacles of a topic for which it matters when its records arrived. A changed record counts as a new one. */
-    List<Obstacle> obstaclesToOrder(String topic) {
+    /**
+     * Returns the obstacles of a topic for which it matters when its records arrived. A changed record counts as a new one, which is
+     * right if nothing has processed it.
+     *
+     * @param sent the offsets up to which the results of the topic have been sent
+     */
+    List<Obstacle> obstaclesToOrder(String topic, Map<TopicPartition, Long> sent) {
         String effect =
                 ", and would count as new: their results are sent again, and they get the present rows of tables";
+        String pipelineId = pipeline.request().pipelineId();
+        Map<TopicPartition, Long> processed = new HashMap<>(sent);
+        Stream.concat(
+                        review.graph().readersOf(topic).stream().map(part -> part.group(pipelineId)),
+                        review.removed(Part.Kind.APPLICATION).stream().map(part -> part.group(pipelineId)))
+                .map(pipeline.logClient()::latestCommittedOffsets)
+                .forEach(offsets ->
+                        offsets.forEach((partition, offset) -> processed.merge(partition, offset, Math::max)));
+        boolean isAlone = comparisonsOf(topic).size() == 1;
         return review.graph().writersOf(topic).stream()
                 .flatMap(source -> Stream.ofNullable(comparisons.get(source))
-                        .flatMap(
-                                comparison -> comparison
-                                        .unrecognizedChanges(
-                                                comparisonsOf(topic).size() == 1)
-                                        .stream())
+                        .filter(comparison -> comparison.hasPassedGoneRecord(processed))
+                        .flatMap(comparison -> comparison.unrecognizedChanges(isAlone).stream())
                         .map(text -> new Obstacle(source.toString(), text + effect, true)))
                 .toList();
     }

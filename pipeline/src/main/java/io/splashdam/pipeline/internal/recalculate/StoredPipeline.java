@@ -10,6 +10,7 @@ import io.splashdam.pipeline.internal.reread.Origin;
 import io.splashdam.pipeline.internal.reread.OriginComparison;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.reset.Request;
+import io.splashdam.pipeline.internal.task.SourceTopic;
 import io.splashdam.pipeline.internal.task.TopicHistory;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
@@ -63,7 +64,7 @@ final class StoredPipeline {
         ConnectorDefinition connector = (ConnectorDefinition) source;
         return new Origin(
                 connector,
-                definition().topicOf(connector, logClient()),
+                SourceTopic.of(connector, definition(), logClient()),
                 new TopicHistory(logClient(), request.pipelineId(), connector.topic()));
     }
 

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.reread;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
@@ -8,6 +9,7 @@ import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.task.SourceTopic;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,9 @@ public final class OriginComparison {
     /** The keys of the rows that the table has from this source. Earlier versions and deleted rows do not count. */
     private final Set<Long> rows = new HashSet<>();
 
+    /** The offset of the first record of each partition that is gone. */
+    private final Map<TopicPartition, Long> firstGone = new HashMap<>();
+
     /** Null until the first record of the origin has been read. */
     private @Nullable SameRecords same;
 
@@ -60,7 +65,7 @@ public final class OriginComparison {
     public static OriginComparison of(Origin origin, InputReview review, InputTopic topic) throws IOException {
         var comparison = new OriginComparison(origin, review, topic);
         origin.read(review.offsets(), comparison::onPresent);
-        topic.readHistory((offset, record) -> comparison.onStored(record));
+        topic.readHistory(comparison::onStored);
         return comparison;
     }
 
@@ -80,14 +85,17 @@ public final class OriginComparison {
         }
     }
 
-    private void onStored(SourceRecord record) {
+    private void onStored(long offset, SourceRecord record) {
         if (!isReplaced(record)) {
             others++;
         } else if (record.value() == null) {
             rows.remove(keyOf(record));
         } else {
             replaced++;
-            gone += present.take(columns().hash(record)) < 0 ? 1 : 0;
+            if (present.take(columns().hash(record)) < 0) {
+                gone++;
+                firstGone.putIfAbsent(new TopicPartition(topic.name(), record.partition()), offset);
+            }
             if (isTable) {
                 rows.add(keyOf(record));
             }
@@ -102,6 +110,12 @@ public final class OriginComparison {
     /** Returns the number of events that may have been corrected. */
     private long changed() {
         return isTable ? 0 : Math.min(gone, present.left());
+    }
+
+    /** Returns true if a reader with these offsets has passed a record that is gone. It has not if it has stopped at a bad value. */
+    public boolean hasPassedGoneRecord(Map<TopicPartition, Long> offsets) {
+        return firstGone.entrySet().stream()
+                .anyMatch(first -> first.getValue() < offsets.getOrDefault(first.getKey(), 0L));
     }
 
     /** Returns an empty set of events that knows their ids, unless no event can have been corrected. */

@@ -17,6 +17,7 @@ import io.splashdam.pipeline.internal.provenance.LogCopy;
 import io.splashdam.pipeline.internal.provenance.TargetOwner;
 import io.splashdam.pipeline.internal.row.TopicWriters;
 import io.splashdam.pipeline.internal.task.ConnectRunner;
+import io.splashdam.pipeline.internal.task.SourceTopic;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.log.InputLimit;
@@ -295,7 +296,7 @@ public final class PipelineInstance implements AutoCloseable {
                     connector.topic(),
                     connector.source(),
                     connector.settings(),
-                    definition.topicOf(connector, logClient));
+                    SourceTopic.of(connector, definition, logClient));
         } else if (connector.sink() != null) {
             Map<String, TopicWriters> writers =
                     connector.inputs().stream().collect(Collectors.toMap(topic -> topic, parts::formatsOf));

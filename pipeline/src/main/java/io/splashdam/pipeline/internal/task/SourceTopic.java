@@ -4,8 +4,14 @@ import io.splashdam.pipeline.connector.SourceConnector.Context;
 import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceHistory;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
+import io.splashdam.pipeline.internal.graph.PartGraph;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.index.IndexDirectory;
 import io.splashdam.pipeline.internal.index.IndexedHistory;
+import io.splashdam.streams.engine.log.HostBroker;
+import io.splashdam.streams.engine.log.LogClient;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +26,18 @@ public record SourceTopic(
         boolean isTable, Repeats repeats, @Nullable IndexDirectory index) {
     /** Describes a topic whose readers are unknown. */
     public static final SourceTopic UNKNOWN = new SourceTopic(false, Repeats.COUNT, null);
+
+    /** Describes the topic of a source of a pipeline. This can ask the targets of the sinks that read the topic. */
+    public static SourceTopic of(ConnectorDefinition source, PipelineDefinition pipeline, LogClient logClient) {
+        String given = pipeline.settings().shared().get("state.dir");
+        HostBroker host = logClient.host();
+        Path state = given != null ? Path.of(given) : host == null ? null : host.stateDirectory();
+        // No id of an application has this character, so no reset takes the directory for its own.
+        IndexDirectory index =
+                state == null ? null : new IndexDirectory(state.resolve(pipeline.id() + "@" + source.name()));
+        PartGraph graph = pipeline.graph();
+        return new SourceTopic(graph.isOnlyTable(source.topic()), graph.repeatsIn(source.topic()), index);
+    }
 
     /** Returns the parameters for opening a source. */
     public Context context(
