@@ -379,17 +379,21 @@ class FeedTest extends DataFilesFixture {
     }
 
     @Test
-    void aFileWithoutIdsIsReplacedAsAWhole() throws IOException {
+    void aFileWithoutIdsCanBeCorrectedInPlace() throws IOException {
         header = "item,cents";
         runAll("tea,3 cup,9 jam,5");
         export("cup,9 jam,5 tea,4");
         assertThat(review(feed).obstacles()).singleElement().asString().contains("all records that it held");
-        export("tea,4 cup,9 jam,5");
-        assertNoFindings(feed);
+        export("tea,4 cup,9 jam,5 pot,7");
+        assertThat(review(feed).obstacles()).isEmpty();
+        assertThat(review(feed).edits()).singleElement().asString().contains("1 line changed or gone; line 2 is");
+
+        accept(feed);
+        run(feed);
+        assertTopic("tea,3 cup,9 jam,5 pot,7");
 
         reread(feed);
-
-        assertTopic("tea,4 cup,9 jam,5");
+        assertTopic("tea,4 cup,9 jam,5 pot,7");
     }
 
     @Test

@@ -1,15 +1,10 @@
 package io.splashdam.connect.internal.file.data;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.splashdam.connect.internal.file.data.FilePosition.State;
 import io.splashdam.connect.internal.table.WriterId;
 import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.InputReview.Kind;
 import io.splashdam.pipeline.connector.SourceRecord;
-import io.splashdam.pipeline.internal.index.Digest;
-import io.splashdam.pipeline.internal.index.DigestTable;
-import io.splashdam.pipeline.internal.index.Digester;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -18,10 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -130,11 +124,10 @@ public final class EventReview {
         }
         Set<Long> outdated = new HashSet<>();
         checkFeed((known, _) -> outdated.add(known));
-        List<String> replacedWhole = new ArrayList<>();
-        for (String name : unidentified) {
-            if (files.ids().isDeclared() || !hasMostLinesInPlace(listing.get(name))) {
-                replacedWhole.add(name);
-            }
+        Set<String> replacedWhole = new TreeSet<>(unidentified);
+        for (InPlaceEdit edit : inPlaceEdits()) {
+            edits.add(edit.describe());
+            replacedWhole.remove(edit.file().name());
         }
         obstacles.addAll(FileListing.sentence(
                 replacedWhole,
@@ -145,29 +138,14 @@ public final class EventReview {
                 Kind.FEED, edits, List.of(), obstacles, listing.describe(), isReplaced, offsets.appliedTo(committed));
     }
 
-    /** Returns true if reading a file again needs no further permission, because only a few of its lines have been edited. */
-    private boolean hasMostLinesInPlace(DataFile file) throws IOException {
-        Reading reading = offsets.readingOf(file.name());
-        RecordIds held = new RecordIds(reading == null ? List.of() : reading.held());
-        var digester = new Digester();
-        Function<SourceRecord, Digest> digest = record -> digester.add(record.value())
-                .add(FeedCheck.lineOf(record).getBytes(UTF_8))
-                .finish();
-        var kept = new LongAdder();
-        try (DigestTable lines = new DigestTable(0)) {
-            files.context().history().read(0, record -> {
-                if (held.indexOf(offsets.markOf(record)) >= 0) {
-                    lines.add(digest.apply(record));
-                }
-                return true;
-            });
-            DataFileReader.readAll(
-                    files,
-                    file,
-                    FilePosition.unread(file),
-                    record -> kept.add(lines.find(digest.apply(record)) == DigestTable.MISSING ? 0 : 1));
-            return 2 * kept.sum() > lines.size();
+    /** Returns the edits of the files without ids that have only been corrected. */
+    private List<InPlaceEdit> inPlaceEdits() throws IOException {
+        List<InPlaceEdit> found = new ArrayList<>();
+        for (String name : files.comparesLines() ? unidentified : Set.<String>of()) {
+            Optional.ofNullable(InPlaceEdit.find(files, listing.get(name), offsets))
+                    .ifPresent(found::add);
         }
+        return found;
     }
 
     /** Lets the files of a feed begin again. Selects the records that they have delivered, or whose ids they have. */
@@ -262,6 +240,9 @@ public final class EventReview {
         Set<Long> corrected = new HashSet<>();
         checkFeed((_, line) -> corrected.add(line));
         offsets.feed().accept(corrected);
+        for (InPlaceEdit edit : inPlaceEdits()) {
+            offsets.put(edit.file().name(), edit.accepted());
+        }
         edited.stream().filter(file -> overwritten.contains(file.name())).forEach(offsets::onOverwritten);
     }
 }

@@ -208,8 +208,7 @@ final class FeedCheck implements AutoCloseable {
             String text = stored == null || differences.isEmpty()
                     ? "is " + new String(Objects.requireNonNull(correction.value()), UTF_8)
                     : "changes " + String.join(", ", differences);
-            String shortened = text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "…" : text;
-            return lineOf(correction) + " " + Printable.line(shortened);
+            return FeedCheck.describe(correction, text);
         }
 
         @Override
@@ -218,8 +217,13 @@ final class FeedCheck implements AutoCloseable {
         }
     }
 
-    /** Returns a text such as {@code line 17}. */
-    static String lineOf(SourceRecord record) {
+    /** Returns a text such as {@code line 17}, followed by the beginning of another one. */
+    static String describe(SourceRecord line, String text) {
+        String shortened = text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "…" : text;
+        return lineOf(line) + " " + Printable.line(shortened);
+    }
+
+    private static String lineOf(SourceRecord record) {
         return String.valueOf(LineHeader.describe(LineHeader.find(record.headers())))
                 .replaceFirst(".* (line|row) ", "$1 ");
     }
