@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Passes on the lines of data files that are new events, and notes all lines in the {@link Reading} of their file. Owned by the thread
  * of the source.
  *
- * <p>A file whose ids are all new is parsed once. Before the first line is skipped, a {@link FeedCheck} examines the rest of the file. So
- * nothing is skipped in a file about which the source has a question.
+ * <p>A file whose ids are all new is parsed once. Unless the id is declared, a {@link FeedCheck} examines the rest of the file
+ * before the first line is skipped. The answer to a question can then still be that all lines are new.
  */
 final class NewLines implements AutoCloseable {
     private final DataFileOptions files;
