@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -18,16 +21,12 @@ import org.jspecify.annotations.Nullable;
  * ASCII that JSON need not escape ("Connectors" in docs/internals/performance-notes.md). Immutable.
  */
 public final class CsvColumns extends AbstractList<String> {
-    private static final byte[] NULL = "null".getBytes(UTF_8);
+    private static final String NULL = "null";
+    private static final long NULL_WORD = 0x6c6c756eL;
 
-    /** Says for each byte whether it is ASCII that JSON need not escape. */
-    private static final boolean[] IS_PLAIN = new boolean[256];
-
-    static {
-        for (char character = ' '; character <= '~'; character++) {
-            IS_PLAIN[character] = character != '"' && character != '\\';
-        }
-    }
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long ONES = 0x0101010101010101L;
+    private static final long HIGH_BITS = 0x8080808080808080L;
 
     private final List<String> names;
     private final int keyColumn;
@@ -38,10 +37,12 @@ public final class CsvColumns extends AbstractList<String> {
     /** False if each record needs the general code of {@code CsvLines}. */
     private final boolean isPlain;
 
-    /** What precedes each value, such as {@code ,"name":}. */
-    private final byte[][] prefixes;
+    /** What precedes each value, such as {@code ,"name":}, as words of eight bytes. */
+    private final long[][] prefixes;
 
-    /** The most that an object needs besides the texts of its fields. */
+    private final int[] prefixBytes;
+
+    /** The most that an object needs besides the texts of its fields, with room for a last whole word. */
     private final int overheadBytes;
 
     /** Holds the settings of {@code CsvLines} that concern the columns. */
@@ -68,13 +69,17 @@ public final class CsvColumns extends AbstractList<String> {
             }
             numberColumns.set(column);
         }
-        this.prefixes = new byte[names.size()][];
-        int bytes = "}".length();
+        this.prefixes = new long[names.size()][];
+        this.prefixBytes = new int[names.size()];
+        int bytes = Long.BYTES;
         for (int i = 0; i < prefixes.length; i++) {
             var prefix = new StringBuilder(i == 0 ? "{\"" : ",\"");
             JsonStringEncoder.getInstance().quoteAsString(names.get(i), prefix);
-            prefixes[i] = prefix.append("\":").toString().getBytes(UTF_8);
-            bytes += prefixes[i].length + NULL.length;
+            byte[] text = prefix.append("\":").toString().getBytes(UTF_8);
+            prefixes[i] = new long[Math.ceilDiv(text.length, Long.BYTES)];
+            Arrays.setAll(prefixes[i], word -> wordAt(text, word * Long.BYTES));
+            prefixBytes[i] = text.length;
+            bytes += text.length + NULL.length();
         }
         this.overheadBytes = bytes;
     }
@@ -126,18 +131,22 @@ public final class CsvColumns extends AbstractList<String> {
         int length = 0;
         int from = 0;
         for (int column = 0; column < prefixes.length; column++) {
-            int to = fieldEnd(record, from, separator);
+            long[] prefix = prefixes[column];
+            for (int word = 0; word < prefix.length; word++) {
+                LONG.set(json, length + word * Long.BYTES, prefix[word]);
+            }
+            length += prefixBytes[column];
+            int to = from > record.length ? -1 : copyField(record, from, separator, json, length + 1);
             if (to < 0) {
                 return null;
             }
-            length = append(prefixes[column], 0, prefixes[column].length, json, length);
             if (from == to) {
-
-                length = append(NULL, 0, NULL.length, json, length);
+                LONG.set(json, length, NULL_WORD);
+                length += NULL.length();
             } else {
                 json[length] = '"';
-                length = append(record, from, to, json, length + 1);
-                json[length++] = '"';
+                length += to - from + 2;
+                json[length - 1] = '"';
             }
             key = column == keyColumn ? keyOf(record, from, to) : key;
             from = to + 1;
@@ -156,22 +165,38 @@ public final class CsvColumns extends AbstractList<String> {
         return Arrays.copyOfRange(record, from, to);
     }
 
-    /** Returns -1 if the field is missing or not plain. */
-    private static int fieldEnd(byte[] record, int from, char separator) {
+    /** Copies a field eight bytes at a time, and returns its end. Returns -1 if it is not ASCII that JSON need not escape. */
+    private static int copyField(byte[] record, int from, char separator, byte[] json, int jsonAt) {
         if (from < record.length && record[from] == Formulas.ESCAPE) {
             return -1;
         }
-        int at = from;
-        for (; at < record.length && record[at] != separator; at++) {
-            if (!IS_PLAIN[record[at] & 0xff]) {
-                return -1;
+        for (int at = from; ; at += Long.BYTES) {
+            long word = wordAt(record, at);
+            LONG.set(json, jsonAt + at - from, word);
+            // A subtraction sets the high bit of a byte that is too small. It can also set those of later bytes.
+            long special = HIGH_BITS
+                    & (word
+                            | (word - ' ' * ONES)
+                            | ((word ^ '"' * ONES) - ONES)
+                            | ((word ^ '\\' * ONES) - ONES)
+                            | ((word ^ separator * ONES) - ONES));
+            if (special != 0) {
+                int end = at + Long.numberOfTrailingZeros(special) / Byte.SIZE;
+                return end == record.length || record[end] == separator ? end : -1;
             }
         }
-        return at > record.length ? -1 : at;
     }
 
-    private static int append(byte[] bytes, int from, int to, byte[] json, int length) {
-        System.arraycopy(bytes, from, json, length, to - from);
-        return length + to - from;
+    /** Returns the next eight bytes, with zeros for those after the end. */
+    private static long wordAt(byte[] bytes, int at) {
+        int missing = at + Long.BYTES - bytes.length;
+        if (missing <= 0) {
+            return (long) LONG.get(bytes, at);
+        }
+        if (bytes.length < Long.BYTES) {
+            return (long) LONG.get(Arrays.copyOf(bytes, 2 * Long.BYTES), at);
+        }
+        // There are two shifts, because a single shift by 64 bits has no effect.
+        return (long) LONG.get(bytes, bytes.length - Long.BYTES) >>> 4 * missing >>> 4 * missing;
     }
 }

@@ -39,6 +39,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private static final Logger log = EscapingLogger.of(SourceTask.class);
     private static final int RECORD_OVERHEAD_BYTES = 32;
     private static final int MAX_SHOWN_OFFSETS = 3;
+    private static final int RUN_RECORDS = 256;
 
     private final String applicationId;
     private final String topic;
@@ -83,6 +84,21 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private long pendingRecords;
     private long pendingRejected;
     private long firstPendingMs;
+    private @Nullable Run run;
+
+    /** Holds what is looked up once for {@link #RUN_RECORDS} records of a snapshot within one poll, and for each other record. */
+    private static final class Run {
+        final TopicOutput output;
+        final int partitions;
+        final long timeMs;
+        int records;
+
+        Run(TopicOutput output, int partitions, long timeMs) {
+            this.output = output;
+            this.partitions = partitions;
+            this.timeMs = timeMs;
+        }
+    }
 
     public SourceTask(
             String applicationId,
@@ -200,6 +216,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         if (hasBacklog) {
             beginSnapshot();
         }
+        run = null;
         hasBacklog = open.poll(this, Math.min(settings.commitBytes(false), maxCommitBytes() - pendingBytes));
         isCurrent = isCurrent && !hasBacklog;
         hasEnded = settings.isOnce() && !hasBacklog;
@@ -310,11 +327,15 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     @Override
     public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
-        TopicOutput output = transaction().topic(topic);
+        if (run == null || !snapshots.isOpen() || run.records++ == RUN_RECORDS) {
+            TopicOutput latest = transaction().topic(topic);
+            run = new Run(latest, latest.partitionCount(), clock.millis());
+        }
+        TopicOutput output = run.output;
         int partition = record.partition() >= 0
-                ? record.partition() % output.partitionCount()
-                : partition(sourcePartition, record.key(), output.partitionCount());
-        long timestampMs = record.timestampMs() < 0 ? clock.millis() : record.timestampMs();
+                ? record.partition() % run.partitions
+                : partition(sourcePartition, record.key(), run.partitions);
+        long timestampMs = record.timestampMs() < 0 ? run.timeMs : record.timestampMs();
         Header snapshotName = snapshots.header(partition, !supervisor().isService() && !hasCopiedExistingInput);
         RuntimeException refusal =
                 output.refusal(row.wrap(record.key(), record.value(), timestampMs, headersOf(record, snapshotName)));
@@ -434,6 +455,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         OutputTransaction openTransaction = transaction;
         Source openSource = source;
         transaction = null;
+        run = null;
         source = null;
         try (OutputTransaction closing = openTransaction;
                 Source alsoClosing = openSource) {

@@ -86,6 +86,8 @@ public final class LineHeader {
         /** The number of decimal digits of the largest long. */
         private static final int MAX_DIGITS = 19;
 
+        private static final byte[] DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz".getBytes(UTF_8);
+
         private final byte[] markStart;
         private final byte[] file;
         private final byte[] text;
@@ -99,19 +101,25 @@ public final class LineHeader {
 
         /** Returns the same as {@link LineHeader#of}. No number may be negative. */
         public Header of(long markNumber, long line) {
-            int at = prepend(file, prepend(line, 10, text.length));
-            at = prepend(markStart, prepend(markNumber, RADIX, at));
+            int at = prepend(file, prependLine(line));
+            at = prepend(markStart, prependMark(markNumber, at));
             return new RecordHeader(KEY, Arrays.copyOfRange(text, at, text.length));
         }
 
-        private int prepend(long number, int radix, int end) {
+        /** Each radix has its own loop, because dividing by a variable takes several times as long. */
+        private int prependLine(long line) {
+            int at = text.length;
+            for (long rest = line; rest > 0 || at == text.length; rest /= 10) {
+                text[--at] = DIGITS[(int) (rest % 10)];
+            }
+            return at;
+        }
+
+        private int prependMark(long number, int end) {
             int at = end;
-            long rest = number;
-            do {
-                int digit = (int) (rest % radix);
-                text[--at] = (byte) (digit < 10 ? '0' + digit : 'a' + digit - 10);
-                rest /= radix;
-            } while (rest > 0);
+            for (long rest = number; rest > 0 || at == end; rest /= RADIX) {
+                text[--at] = DIGITS[(int) (rest % RADIX)];
+            }
             return at;
         }
 
