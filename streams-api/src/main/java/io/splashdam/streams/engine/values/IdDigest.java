@@ -1,11 +1,16 @@
 package io.splashdam.streams.engine.values;
 
+import static java.lang.invoke.MethodType.methodType;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.state.ByteSink;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
+import java.lang.reflect.UndeclaredThrowableException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -44,6 +49,8 @@ public final class IdDigest {
     private static final int OBJECT = 6;
     private static final int JSON = 7;
 
+    private static final MethodType WRITER = methodType(void.class, IdDigest.class, Object.class, ByteSink.class);
+
     private final Function<Class<?>, String> names;
     private final Function<Object, byte[]> json;
     private final MessageDigest sha256 = newSha256();
@@ -53,8 +60,8 @@ public final class IdDigest {
     /** The objects whose fields are being written. Jackson's annotations allow cycles. */
     private final Set<Object> owners = Collections.newSetFromMap(new IdentityHashMap<>(4));
 
-    /** @param fields null if the state of the class is hidden */
-    private record Shape(long nameHash, @Nullable List<Field> fields) {}
+    /** @param fields writes all fields, and has the type {@link #WRITER}. Null if the state of the class is hidden */
+    private record Shape(long nameHash, @Nullable MethodHandle fields) {}
 
     /**
      * Creates an instance.
@@ -202,15 +209,19 @@ public final class IdDigest {
 
     private void writeObject(Object value, ByteSink into) {
         Shape shape = shapeOf(value.getClass());
-        List<Field> fields = shape.fields;
+        MethodHandle fields = shape.fields;
         if (fields == null) {
             writeJson(value, into);
             return;
         }
         into.writeByte(OBJECT);
         into.writeLong(shape.nameHash);
-        for (int i = 0; i < fields.size(); i++) {
-            write(ClassFields.read(fields.get(i), value), into);
+        try {
+            fields.invokeExact(this, value, into);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new UndeclaredThrowableException(e);
         }
     }
 
@@ -230,14 +241,35 @@ public final class IdDigest {
         long nameHash = ByteBuffer.wrap(sha256.digest(names.apply(type).getBytes(UTF_8)))
                 .getLong();
         List<Field> fields = ClassFields.of(type);
-        // The equals of a record also compares the components that Jackson ignores.
-        if (fields == null || type.isRecord()) {
-            return new Shape(nameHash, fields);
+        if (fields == null) {
+            return new Shape(nameHash, null);
         }
-        return new Shape(
-                nameHash,
-                fields.stream()
-                        .filter(field -> !field.isAnnotationPresent(JsonIgnore.class))
-                        .toList());
+        MethodHandle all = MethodHandles.empty(WRITER);
+        for (Field field : fields.reversed()) {
+            // The equals of a record also compares the components that Jackson ignores.
+            if (type.isRecord() || !field.isAnnotationPresent(JsonIgnore.class)) {
+                all = MethodHandles.foldArguments(all, writerOf(field));
+            }
+        }
+        return new Shape(nameHash, all);
+    }
+
+    private static MethodHandle writerOf(Field field) {
+        try {
+            MethodHandles.Lookup lookup = MethodHandles.lookup();
+            boolean isInteger = field.getType() == int.class || field.getType() == long.class;
+            MethodHandle write = isInteger
+                    ? MethodHandles.dropArguments(
+                            lookup.findStatic(
+                                    IdDigest.class, "writeInteger", methodType(void.class, long.class, ByteSink.class)),
+                            0,
+                            IdDigest.class)
+                    : lookup.findVirtual(IdDigest.class, "write", WRITER.dropParameterTypes(0, 1));
+            MethodHandle read =
+                    lookup.unreflectGetter(field).asType(methodType(write.type().parameterType(1), Object.class));
+            return MethodHandles.filterArguments(write, 1, read);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Expected an accessible field, but found " + field, e);
+        }
     }
 }

@@ -4,9 +4,9 @@ import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.state.store.WindowCursor;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Owned by the task's thread.
  */
 final class ForwardedIds {
+    /** A table counts as this much, because a short period has many tables with few entries. */
+    private static final int TABLE_BYTES = PendingIds.FIRST_BYTES;
+
     private final RawWindowStore windows;
     private final RawStore entries;
     private final long periodMs;
@@ -34,10 +37,14 @@ final class ForwardedIds {
     private boolean hasComparedPeriods;
     private boolean isMarkOutdated;
 
-    /** The entries that the store does not have yet, by the ends of their periods. */
-    private final NavigableMap<Long, PendingIds> pending = new TreeMap<>();
+    /** The tables of the periods, the oldest first. There are usually three. */
+    private final List<PendingIds> tables = new ArrayList<>();
 
-    private long pendingBytes;
+    /** The size of the entries that the store does not have yet. */
+    private long unwrittenBytes;
+
+    /** No period in the store ends after this time. */
+    private long writtenUntilMs;
 
     /** The table of an expired period, whose memory is used again. */
     private @Nullable PendingIds spare;
@@ -57,11 +64,11 @@ final class ForwardedIds {
 
     void advance(long timeMs) {
         windows.advance(timeMs);
-        while (!pending.isEmpty() && pending.firstKey() < firstRememberedMs()) {
-            PendingIds expired = pending.pollFirstEntry().getValue();
-            pendingBytes -= expired.storedBytes();
+        while (!tables.isEmpty() && tables.getFirst().endMs() < firstRememberedMs()) {
+            PendingIds expired = tables.removeFirst();
+            unwrittenBytes -= expired.unwrittenBytes() + TABLE_BYTES;
             // A large table would have to be cleared again and again for a few ids.
-            spare = expired.isDense() ? expired.clear() : null;
+            spare = expired.isDense() ? expired : null;
         }
     }
 
@@ -81,54 +88,85 @@ final class ForwardedIds {
         }
         long arrivalMs = Math.max(streamTimeMs(), timestampMs);
         long ownEndMs = endOfWindow(arrivalMs);
-        if (isInOtherWindow(id, timestampMs, ownEndMs)) {
+        int hash = PendingIds.hash(id);
+        if (isInOtherWindow(id, hash, timestampMs, ownEndMs)) {
             return false;
         }
-        byte[] own = fetch(id, ownEndMs);
+        byte[] own = fetch(id, hash, ownEndMs);
         if (hasCopy(own, timestampMs)) {
             return false;
         }
-        put(id, ownEndMs, withTimestamp(own, arrivalMs, timestampMs));
-        isMarkOutdated = true;
+        put(id, hash, ownEndMs, withTimestamp(own, arrivalMs, timestampMs));
         return true;
     }
 
-    private byte @Nullable [] fetch(byte[] id, long endMs) {
-        PendingIds ids = pending.get(endMs);
-        byte[] value = ids == null ? null : ids.get(id);
-        return value != null || endMs > windows.endOfLastSegmentMs() ? value : windows.fetch(id, endMs);
+    /** Returns the index of a period's table. If it has none, the result is -1 minus the index that it would have. */
+    private int indexOf(long endMs) {
+        int low = 0;
+        int high = tables.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            long middleMs = tables.get(middle).endMs();
+            if (middleMs == endMs) {
+                return middle;
+            }
+            low = middleMs < endMs ? middle + 1 : low;
+            high = middleMs < endMs ? high : middle - 1;
+        }
+        return -1 - low;
     }
 
-    private void put(byte[] id, long endMs, byte[] value) {
-        if (pending.isEmpty()) {
+    private byte @Nullable [] fetch(byte[] id, int hash, long endMs) {
+        int index = indexOf(endMs);
+        PendingIds ids = index < 0 ? null : tables.get(index);
+        byte[] value = ids == null ? null : ids.get(id, hash);
+        boolean isKnown = value != null || (ids != null ? ids.isComplete() : endMs > writtenUntilMs);
+        return isKnown ? value : windows.fetch(id, endMs);
+    }
+
+    private void put(byte[] id, int hash, long endMs, byte[] value) {
+        if (!isMarkOutdated) {
             // A commit may skip the flush of an operator whose stores are unchanged.
             storeMark();
+            isMarkOutdated = true;
         }
-        PendingIds ids = pending.get(endMs);
-        if (ids == null) {
-            ids = spare != null ? spare : new PendingIds();
-            spare = null;
-            pending.put(endMs, ids);
-        } else {
-            pendingBytes -= ids.storedBytes();
-        }
-        ids.put(id, value);
-        pendingBytes += ids.storedBytes();
-        if (pendingBytes > entries.maxUncommittedBytes()) {
+        int index = indexOf(endMs);
+        PendingIds ids = index >= 0 ? tables.get(index) : addTable(-1 - index, endMs);
+        unwrittenBytes -= ids.unwrittenBytes();
+        ids.put(id, hash, value);
+        unwrittenBytes += ids.unwrittenBytes();
+        if (unwrittenBytes > entries.maxUncommittedBytes()) {
             // The store is then full, which causes a commit.
             writePending();
         }
     }
 
+    private PendingIds addTable(int index, long endMs) {
+        PendingIds ids = spare != null ? spare : new PendingIds();
+        spare = null;
+        tables.add(index, ids.begin(endMs, endMs > writtenUntilMs));
+        unwrittenBytes += TABLE_BYTES;
+        return ids;
+    }
+
+    /** Keeps the tables if they are small, because a lookup in the store takes several times as long. */
     private void writePending() {
-        pending.forEach((endMs, ids) -> ids.writeTo(windows, endMs));
-        pending.clear();
-        pendingBytes = 0;
+        long heapBytes = 0;
+        for (PendingIds ids : tables) {
+            ids.writeTo(windows);
+            heapBytes += ids.heapBytes();
+            writtenUntilMs = Math.max(writtenUntilMs, ids.endMs());
+        }
+        if (heapBytes > entries.maxUncommittedBytes()) {
+            tables.clear();
+        }
+        unwrittenBytes = (long) tables.size() * TABLE_BYTES;
     }
 
     private void comparePeriods() {
         byte[] mark = windows.mark();
         hasComparedPeriods = true;
+        writtenUntilMs = windows.endOfLastSegmentMs();
         if (mark != null && ByteBuffer.wrap(mark).getLong(Long.BYTES) == windowMs) {
             otherPeriodUntilMs = ByteBuffer.wrap(mark).getLong(2 * Long.BYTES);
         } else {
@@ -146,18 +184,19 @@ final class ForwardedIds {
                 .array());
     }
 
-    private boolean isInOtherWindow(byte[] id, long timestampMs, long ownEndMs) {
+    private boolean isInOtherWindow(byte[] id, int hash, long timestampMs, long ownEndMs) {
         long firstMs = Math.max(0, Math.max(timestampMs - periodMs, firstRememberedMs()));
         if (firstMs <= otherPeriodUntilMs) {
             return isInAnyWindow(id, timestampMs, firstMs);
         }
         // While time is held, records arrive out of order, and later windows have entries too.
-        long lastUsedMs = Math.max(windows.endOfLastSegmentMs(), pending.isEmpty() ? -1 : pending.lastKey());
+        long lastUsedMs = Math.max(
+                writtenUntilMs, tables.isEmpty() ? -1 : tables.getLast().endMs());
         long lastMs = Math.min(lastUsedMs, Math.max(streamTimeMs(), saturatedSum(timestampMs, periodMs)));
         long endMs = firstMs - 1;
         while (endMs < lastMs) {
             endMs = endOfWindow(endMs + 1);
-            if (endMs != ownEndMs && hasCopy(fetch(id, endMs), timestampMs)) {
+            if (endMs != ownEndMs && hasCopy(fetch(id, hash, endMs), timestampMs)) {
                 return true;
             }
         }
@@ -198,10 +237,14 @@ final class ForwardedIds {
 
     private static byte[] withTimestamp(byte @Nullable [] value, long arrivalMs, long timestampMs) {
         byte[] longer = value == null ? new byte[2 * Long.BYTES] : Arrays.copyOf(value, value.length + Long.BYTES);
-        ByteBuffer times = ByteBuffer.wrap(longer);
-        times.putLong(0, Math.max(times.getLong(0), arrivalMs));
-        times.putLong(longer.length - Long.BYTES, timestampMs);
-        return longer;
+        return ByteBuffer.wrap(longer)
+                .putLong(
+                        0,
+                        value == null
+                                ? arrivalMs
+                                : Math.max(ByteBuffer.wrap(value).getLong(), arrivalMs))
+                .putLong(longer.length - Long.BYTES, timestampMs)
+                .array();
     }
 
     /** The end names a window, because a window store deletes an entry by the time in its key. */

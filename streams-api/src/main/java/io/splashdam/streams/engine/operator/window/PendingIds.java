@@ -7,7 +7,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the entries of one period of {@link ForwardedIds} that its store does not have yet. A lookup of a new id usually reads only
+ * Holds the entries of one period of {@link ForwardedIds} that its store does not have yet, and usually the others too. A lookup of a new id usually reads only
  * four bytes of a small table ("Ids" in docs/internals/performance-notes.md). Owned by the task's thread.
  *
  * <pre>
@@ -21,27 +21,59 @@ final class PendingIds {
     private static final int STORED_ENTRY_BYTES = 72;
 
     /** The size of a new table. With a short period, most tables have few entries. */
-    private static final int FIRST_BYTES = 640;
+    static final int FIRST_BYTES = 640;
 
     private final ByteSink arena = new ByteSink(256);
     private int[] table = new int[16];
     private int[] starts = new int[table.length + 1];
     private int[] hashes = new int[table.length / 2];
     private int count;
+    private int writtenCount;
+    private int writtenBytes;
+    private long endMs;
+    private boolean isComplete;
+
+    /**
+     * Removes all entries, and keeps the memory for another period.
+     *
+     * @param isNew true if the store has no entries of that period
+     */
+    PendingIds begin(long ofEndMs, boolean isNew) {
+        Arrays.fill(table, 0);
+        arena.clear();
+        count = 0;
+        writtenCount = 0;
+        writtenBytes = 0;
+        endMs = ofEndMs;
+        isComplete = isNew;
+        return this;
+    }
+
+    long endMs() {
+        return endMs;
+    }
+
+    /** Returns true if the store has no further entries of the period. */
+    boolean isComplete() {
+        return isComplete;
+    }
+
+    static int hash(byte[] id) {
+        return KeyBytes.hash(id, 0, id.length);
+    }
 
     /** Returns a copy of the value of an id, or null. */
-    byte @Nullable [] get(byte[] id) {
-        int entry = table[probe(id, KeyBytes.hash(id, 0, id.length))];
+    byte @Nullable [] get(byte[] id, int hash) {
+        int entry = table[probe(id, hash)];
         int index = (entry & (table.length - 1)) - 1;
         return index < 0 ? null : Arrays.copyOfRange(arena.array(), starts[2 * index + 1], starts[2 * index + 2]);
     }
 
     /** Sets the value of an id. An earlier value stays in the arena. */
-    void put(byte[] id, byte[] value) {
+    void put(byte[] id, int hash, byte[] value) {
         if (count == hashes.length) {
             grow();
         }
-        int hash = KeyBytes.hash(id, 0, id.length);
         table[probe(id, hash)] = (hash & -table.length) | (count + 1);
         hashes[count] = hash;
         arena.write(id, 0, id.length);
@@ -79,30 +111,30 @@ final class PendingIds {
         }
     }
 
-    /** Returns about the size that the entries have here, or will have in the cache of a store if that is more. */
-    long storedBytes() {
-        return FIRST_BYTES + arena.size() + (long) count * STORED_ENTRY_BYTES;
+    /** Returns about the size that the entries since the last {@link #writeTo} will have in the cache of a store. */
+    long unwrittenBytes() {
+        return arena.size() - writtenBytes + (long) (count - writtenCount) * STORED_ENTRY_BYTES;
     }
 
-    /** Puts all entries into a store, in the order in which they were added. */
-    void writeTo(RawWindowStore store, long windowMs) {
+    long heapBytes() {
+        return FIRST_BYTES
+                + arena.array().length
+                + (long) Integer.BYTES * (table.length + starts.length + hashes.length);
+    }
+
+    /** Puts the new entries into a store, in the order in which they were added. */
+    void writeTo(RawWindowStore store) {
         byte[] bytes = arena.array();
-        for (int at = 0; at < 2 * count; at += 2) {
+        for (int at = 2 * writtenCount; at < 2 * count; at += 2) {
             int valueAt = starts[at + 1];
-            store.put(bytes, starts[at], valueAt - starts[at], windowMs, bytes, valueAt, starts[at + 2] - valueAt);
+            store.put(bytes, starts[at], valueAt - starts[at], endMs, bytes, valueAt, starts[at + 2] - valueAt);
         }
+        writtenCount = count;
+        writtenBytes = arena.size();
     }
 
     /** Returns false if the table is much larger than its entries need. */
     boolean isDense() {
         return count >= table.length / 16;
-    }
-
-    /** Removes all entries, and keeps the memory. */
-    PendingIds clear() {
-        Arrays.fill(table, 0);
-        arena.clear();
-        count = 0;
-        return this;
     }
 }

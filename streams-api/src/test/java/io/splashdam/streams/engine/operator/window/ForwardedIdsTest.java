@@ -44,9 +44,9 @@ class ForwardedIdsTest {
         var ids = new ForwardedIds(store, PERIOD_MS);
         Map<Integer, List<Long>> forwardedMs = new HashMap<>();
         for (long nowMs = PERIOD_MS; nowMs < 10_000; nowMs++) {
-            if (random.nextInt(500) == 0) {
+            if (random.nextInt(100) == 0) {
                 ids.flush();
-                ids = new ForwardedIds(store, PERIOD_MS);
+                ids = random.nextInt(5) == 0 ? new ForwardedIds(store, PERIOD_MS) : ids;
             }
             int id = random.nextInt(120);
             long timestampMs = nowMs - random.nextLong(PERIOD_MS);

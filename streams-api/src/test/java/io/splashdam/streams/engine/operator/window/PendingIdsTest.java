@@ -19,15 +19,16 @@ class PendingIdsTest {
             int distinct = 10 << (3 * round);
             for (int step = 0; step < 3 * distinct; step++) {
                 String id = "x".repeat(random.nextInt(3)) + (step % 50 == 0 ? "" : random.nextInt(distinct));
-                assertThat(ids.get(id.getBytes(UTF_8)))
+                byte[] bytes = id.getBytes(UTF_8);
+                assertThat(ids.get(bytes, PendingIds.hash(bytes)))
                         .as("%s, -Dseed=%d", id, seed)
                         .isEqualTo(model.get(id));
                 byte[] value = new byte[random.nextInt(30)];
                 random.nextBytes(value);
-                ids.put(id.getBytes(UTF_8), value);
+                ids.put(bytes, PendingIds.hash(bytes), value);
                 model.put(id, value);
             }
-            ids.clear();
+            ids.begin(round, true);
         }
     }
 }
