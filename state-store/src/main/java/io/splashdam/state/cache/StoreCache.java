@@ -29,6 +29,8 @@ public final class StoreCache extends SlotTable {
     private long dirtyBytes;
     private long unwrittenBytes;
     private boolean keepsCommittedValues;
+    private int numbering;
+    private boolean hasBeenTrimmed;
 
     public StoreCache() {
         this(2 * FIRST_SLOTS, FIRST_SLOTS << SLOT_SHIFT, FIRST_ARENA_BYTES);
@@ -229,6 +231,7 @@ public final class StoreCache extends SlotTable {
 
     /** Removes all entries, including dirty ones. */
     public synchronized void clear() {
+        numbering++;
         Arrays.fill(table, 0L);
         slots = 0;
         used = 0;
@@ -248,6 +251,7 @@ public final class StoreCache extends SlotTable {
             throw new IllegalStateException("Expected nothing unwritten or unknown before a trim, but found "
                     + unwrittenCount + " unwritten and " + unknownCount + " unknown entries");
         }
+        hasBeenTrimmed = true;
         BitSet needed = new BitSet(slots);
         int first = slots;
         int keptCount = 0;
@@ -286,6 +290,7 @@ public final class StoreCache extends SlotTable {
     }
 
     private void keep(BitSet needed, int keptBytes, long maxBytes) {
+        numbering++;
         byte[] kept = new byte[keptBytes];
         move(needed, kept);
         if (allocatedBytes() > 2 * Math.max(FIRST_ARENA_BYTES, maxBytes)) {
@@ -312,6 +317,19 @@ public final class StoreCache extends SlotTable {
 
     public boolean isUnwritten(int slot) {
         return (fields[(slot << SLOT_SHIFT) + MARKS] & UNWRITTEN) != 0;
+    }
+
+    /** Returns a number that changes when slots become invalid. */
+    public int numbering() {
+        return numbering;
+    }
+
+    public boolean hasBeenTrimmed() {
+        return hasBeenTrimmed;
+    }
+
+    public void markUsed(int slot) {
+        fields[(slot << SLOT_SHIFT) + MARKS] |= RECENTLY_USED;
     }
 
     private boolean isRecentlyUsed(int slot) {

@@ -270,6 +270,17 @@ public final class RawStore {
         return cache.slot(bytes, at, length);
     }
 
+    /** Returns a number that changes when keys lose their slots. Until then, slots stay valid across commits. */
+    public int numbering() {
+        return cache.numbering();
+    }
+
+    /** Does what {@link #slot} does for the key of a slot, which must be of the present {@link #numbering}. */
+    public int slotAgain(int slot) {
+        cache.markUsed(slot);
+        return slot;
+    }
+
     /**
      * Loads the entries of keys that are likely to be passed to {@link #slot} next, in this order. This changes no
      * result, but it is faster if the entries do not fit into the processor's cache (StoreCountBenchmark).
@@ -491,6 +502,10 @@ public final class RawStore {
     /** Returns an empty buffer for a restore of this store. */
     public RestoredEntries newRestoredEntries() {
         return new RestoredEntries(index, limit);
+    }
+
+    boolean exceedsCache() {
+        return cache.hasBeenTrimmed();
     }
 
     WriteBack writeBack() {

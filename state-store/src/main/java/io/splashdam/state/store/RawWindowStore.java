@@ -108,6 +108,16 @@ public final class RawWindowStore extends SegmentedStore {
         return store.slot(composed, 0, size);
     }
 
+    /** Does the same for the result of an earlier call, if the store's {@link RawStore#numbering} has not changed since. */
+    public int slotAgain(int slot, long startMs) {
+        if (storeSegments.segmentToPut(startMs) < 0) {
+            return -1;
+        }
+        int length = store.keyLength(slot) - PREFIX_BYTES - SUFFIX_BYTES;
+        index(store.keys(), store.keyAt(slot) + PREFIX_BYTES, length, startMs, 0);
+        return store.slotAgain(slot);
+    }
+
     /** Notes a window that is likely to be passed to {@link #slot} after those that have been noted before. */
     public void expect(byte[] bytes, int at, int length, long startMs) {
         // compose may replace the array, so it must be called before the array is read.

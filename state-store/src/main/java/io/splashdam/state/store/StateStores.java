@@ -47,6 +47,7 @@ public final class StateStores implements AutoCloseable {
 
     private long committedMs = StateBackend.NO_TIME;
     private boolean isCommitting;
+    private boolean exceedCaches;
 
     /** Creates the stores with a cache of a {@linkplain CacheSize#fixed fixed} size. */
     public StateStores(List<StoreSpec> specs, StateBackend backend, long maxCacheBytes) {
@@ -108,6 +109,11 @@ public final class StateStores implements AutoCloseable {
             }
         }
         return false;
+    }
+
+    /** Returns true if the cache of a store has had to drop entries that the backend still has. */
+    public boolean exceedCaches() {
+        return exceedCaches;
     }
 
     /**
@@ -212,6 +218,7 @@ public final class StateStores implements AutoCloseable {
         write.apply();
         positions.clear();
         writeBacks.forEach(WriteBack::onWritten);
+        exceedCaches = stores.stream().anyMatch(RawStore::exceedsCache);
         if (hasExternal() && !hasUncommitted()) {
             externals.values().forEach(ExternalStore::flush);
         }

@@ -324,6 +324,11 @@ final class JsonCodec<T> implements CodecSerde<T> {
         return roundTrip().test().test(value);
     }
 
+    @Override
+    public boolean canKeepAll(Class<?> of) {
+        return of == type && whyConverted() == null && RoundTrip.dependsOnlyOnSize(of);
+    }
+
     private RoundTrip roundTrip() {
         RoundTrip known = roundTrip;
         if (known == null) {

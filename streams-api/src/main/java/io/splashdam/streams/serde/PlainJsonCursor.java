@@ -3,11 +3,11 @@ package io.splashdam.streams.serde;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.state.cache.KeyBytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.time.Instant;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +27,7 @@ final class PlainJsonCursor {
     private static final int MAX_DIGITS_AFTER_POINT = 25;
 
     private static final int MAX_SKIPPED_DEPTH = 16;
+    private static final int SHORT_NAME_BYTES = 2 * Long.BYTES;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
@@ -42,6 +43,33 @@ final class PlainJsonCursor {
     private boolean isText;
     private boolean isAscii;
 
+    /** Holds a name with its quotes and its colon. The first 16 bytes are compared as two numbers (KeyBytesBenchmark). */
+    static final class Name {
+        private final byte[] bytes;
+        private final long low;
+        private final long high;
+        private final long lowMask;
+        private final long highMask;
+
+        Name(String text) {
+            bytes = ('"' + text + "\":").getBytes(UTF_8);
+            byte[] padded = Arrays.copyOf(bytes, SHORT_NAME_BYTES);
+            low = (long) LONG.get(padded, 0);
+            high = (long) LONG.get(padded, Long.BYTES);
+            Arrays.fill(padded, 0, Math.min(bytes.length, padded.length), (byte) -1);
+            lowMask = (long) LONG.get(padded, 0);
+            highMask = (long) LONG.get(padded, Long.BYTES);
+        }
+
+        private boolean isAt(byte[] json, int at) {
+            if (bytes.length > SHORT_NAME_BYTES || at > json.length - SHORT_NAME_BYTES) {
+                return Arrays.equals(json, at, at + bytes.length, bytes, 0, bytes.length);
+            }
+            return ((long) LONG.get(json, at) & lowMask) == low
+                    && ((long) LONG.get(json, at + Long.BYTES) & highMask) == high;
+        }
+    }
+
     PlainJsonCursor(byte[] bytes, int at, int length) {
         this.bytes = bytes;
         this.at = at;
@@ -53,18 +81,23 @@ final class PlainJsonCursor {
         if (at == end || bytes[at] != separator) {
             return false;
         }
-        do {
-            at++;
-        } while (at < end && bytes[at] == ' ');
+        skipWithSpaces(1);
         return true;
     }
 
-    /** Skips the first {@code length} bytes of an array, if they come next. */
-    boolean skip(byte[] expected, int length) {
-        if (end - at < length || !KeyBytes.areEqual(bytes, at, expected, 0, length)) {
+    private void skipWithSpaces(int length) {
+        at += length;
+        while (at < end && bytes[at] == ' ') {
+            at++;
+        }
+    }
+
+    /** Skips a name and the spaces after its colon, if it comes next. */
+    boolean skip(Name name) {
+        if (end - at < name.bytes.length || !name.isAt(bytes, at)) {
             return false;
         }
-        at += length;
+        skipWithSpaces(name.bytes.length);
         return true;
     }
 

@@ -1,7 +1,5 @@
 package io.splashdam.streams.serde;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
@@ -30,9 +28,6 @@ final class PlainRecordReader {
     private static final int MAX_COMPONENTS = Long.SIZE;
     private static final int UNKNOWN = -1;
 
-    /** Short names are compared as two numbers if their arrays have so many bytes (KeyBytesBenchmark). */
-    private static final int NAME_ARRAY_BYTES = 2 * Long.BYTES;
-
     private static final ClassValue<Optional<PlainRecordReader>> READERS = new ClassValue<>() {
         @Override
         protected Optional<PlainRecordReader> computeValue(Class<?> type) {
@@ -52,9 +47,7 @@ final class PlainRecordReader {
     private volatile Name[] names = {};
 
     /** @param component the index of the component, or {@link #UNKNOWN} */
-    // Names are never compared.
-    @SuppressWarnings("ArrayRecordComponent")
-    private record Name(byte[] quoted, int length, int component) {}
+    private record Name(PlainJsonCursor.Name text, int component) {}
 
     private PlainRecordReader(Class<?> type, RecordReader rules, List<PlainValue> types) {
         this.type = type;
@@ -105,8 +98,7 @@ final class PlainRecordReader {
     boolean runsUserCode() {
         Boolean known = runsUserCode;
         if (known == null) {
-            known = !RecordConstructors.onlyAssignFields(type)
-                    || Stream.of(types).anyMatch(PlainValue::runsUserCode);
+            known = !RecordCode.of(type).isInert() || Stream.of(types).anyMatch(PlainValue::runsUserCode);
             runsUserCode = known;
         }
         return known;
@@ -143,12 +135,16 @@ final class PlainRecordReader {
         var values = new Object[types.length];
         long present = 0;
         int name = -1;
+        Name[] known = names;
         do {
-            name = readName(in, name + 1);
-            if (name < 0 || !in.skip(':')) {
+            if (++name >= known.length || !in.skip(known[name].text)) {
+                name = readOtherName(in);
+                known = names;
+            }
+            if (name < 0) {
                 return null;
             }
-            int component = names[name].component;
+            int component = known[name].component;
             if (component == UNKNOWN) {
                 if (!in.skipValue()) {
                     return null;
@@ -166,25 +162,22 @@ final class PlainRecordReader {
         return isComplete && in.skip('}') ? rules.create(values) : null;
     }
 
-    /** Returns the index in {@link #names}, or -1. The search begins with the name that usually comes next. */
-    private int readName(PlainJsonCursor in, int expected) throws IOException {
+    /** Reads a name that does not follow the last one in {@link #names}. Returns its index there, or -1. */
+    private int readOtherName(PlainJsonCursor in) throws IOException {
         Name[] known = names;
-        for (int i = expected; i < expected + known.length; i++) {
-            int index = i < known.length ? i : i - known.length;
-            if (in.skip(known[index].quoted, known[index].length)) {
+        for (int index = 0; index < known.length; index++) {
+            if (in.skip(known[index].text)) {
                 return index;
             }
         }
-        return known.length < MAX_NAMES && in.next() && in.isText() ? addName(in.text()) : -1;
+        return known.length < MAX_NAMES && in.next() && in.isText() && in.skip(':') ? addName(in.text()) : -1;
     }
 
     /** Synchronized, so that no name is lost whose index another thread uses. Two threads may add the same name. */
     private synchronized int addName(String text) throws IOException {
         Integer component = rules.indexOf(text);
         Name[] more = Arrays.copyOf(names, names.length + 1);
-        byte[] quoted = ('"' + text + '"').getBytes(UTF_8);
-        byte[] padded = Arrays.copyOf(quoted, Math.max(quoted.length, NAME_ARRAY_BYTES));
-        more[names.length] = new Name(padded, quoted.length, component == null ? UNKNOWN : component);
+        more[names.length] = new Name(new PlainJsonCursor.Name(text), component == null ? UNKNOWN : component);
         names = more;
         return more.length - 1;
     }

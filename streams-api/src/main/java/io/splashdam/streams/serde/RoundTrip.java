@@ -30,8 +30,10 @@ import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.Period;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -42,8 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the objects of a class are deeply immutable, and are read from their JSON as they were written. The
- * class decides most of this. Each object must also be within Jackson's limits, and each record must equal a copy from
- * its accessors and its constructor, because reflection does not show what these do. Thread-safe.
+ * class decides most of this. Each object must also be within Jackson's limits. If the constructor or an accessor of a
+ * record has {@linkplain RecordCode code of its own}, the record must equal a copy that they make. Thread-safe.
  *
  * @param obstacle why no object passes the test, or null
  * @param test returns true for the objects that are preserved
@@ -154,20 +156,72 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
         owners.add(type);
         RecordComponent[] components = type.getRecordComponents();
         MethodHandle[] accessors = new MethodHandle[components.length];
+        List<Predicate<Object>> tests = new ArrayList<>();
         for (int i = 0; i < components.length; i++) {
             String place = "the component " + components[i].getName() + " of " + type.getSimpleName();
-            accessors[i] = checked(
-                    components[i].getAccessor(), test(components[i].getGenericType(), place, owners, mapper, decimals));
+            Method accessor = components[i].getAccessor();
+            accessor.setAccessible(true);
+            accessors[i] = MethodHandles.lookup().unreflect(accessor);
+            Predicate<Object> test = test(components[i].getGenericType(), place, owners, mapper, decimals);
+            if (!isAlwaysPreserved(components[i].getType())) {
+                tests.add(ofComponent(accessors[i], test));
+            }
         }
         Constructor<?> constructor = type.getDeclaredConstructor(
                 Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
         expectOnlyComponents(type, constructor, mapper);
+        if (!RecordCode.of(type).holdsArguments()) {
+            tests.add(equalsCopy(constructor, accessors));
+        }
+        return new All(type, List.copyOf(tests));
+    }
+
+    private record All(Class<?> type, List<Predicate<Object>> tests) implements Predicate<Object> {
+        @Override
+        public boolean test(Object value) {
+            boolean hasPassed = value.getClass() == type;
+            for (int i = 0; hasPassed && i < tests.size(); i++) {
+                hasPassed = tests.get(i).test(value);
+            }
+            return hasPassed;
+        }
+    }
+
+    /** Returns true if only a long text can fail the test of a class, which must have no obstacle. */
+    static boolean dependsOnlyOnSize(Class<?> type) {
+        if (!type.isRecord()) {
+            return isAlwaysPreserved(type) || type == String.class;
+        }
+        return RecordCode.of(type).holdsArguments()
+                && Stream.of(type.getRecordComponents()).allMatch(each -> dependsOnlyOnSize(each.getType()));
+    }
+
+    private static boolean isAlwaysPreserved(Class<?> type) {
+        return type.isPrimitive() || type.isEnum() || ALWAYS_PRESERVED.contains(type);
+    }
+
+    private static Predicate<Object> ofComponent(MethodHandle accessor, Predicate<Object> test) {
+        MethodHandle general = accessor.asType(methodType(Object.class, Object.class));
+        return record -> {
+            try {
+                Object component = (Object) general.invokeExact(record);
+                return component == null || test.test(component);
+            } catch (Throwable e) {
+                // The conversion reports the failure, if it is one.
+                return false;
+            }
+        };
+    }
+
+    private static Predicate<Object> equalsCopy(Constructor<?> constructor, MethodHandle[] accessors)
+            throws IllegalAccessException {
         constructor.setAccessible(true);
+        Class<?> type = constructor.getDeclaringClass();
         MethodHandle copy = MethodHandles.permuteArguments(
                         MethodHandles.filterArguments(
                                 MethodHandles.lookup().unreflectConstructor(constructor), 0, accessors),
                         methodType(type, type),
-                        new int[components.length])
+                        new int[accessors.length])
                 .asType(methodType(Object.class, Object.class));
         return value -> {
             try {
@@ -215,27 +269,5 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
             String getter = written.values().iterator().next().getName();
             throw new Obstacle("Jackson also writes " + getter + "() of " + type.getSimpleName());
         }
-    }
-
-    /** Returns an accessor that fails if its result is not preserved. */
-    private static MethodHandle checked(Method accessor, Predicate<Object> test) throws ReflectiveOperationException {
-        accessor.setAccessible(true);
-        MethodHandle plain = MethodHandles.lookup().unreflect(accessor);
-        Class<?> type = accessor.getReturnType();
-        if (type.isPrimitive() || type.isEnum() || ALWAYS_PRESERVED.contains(type)) {
-            return plain;
-        }
-        MethodHandle check = MethodHandles.lookup()
-                .findStatic(RoundTrip.class, "check", methodType(Object.class, Predicate.class, Object.class));
-        return MethodHandles.filterReturnValue(plain, check.bindTo(test).asType(methodType(type, type)));
-    }
-
-    // Called through a method handle.
-    @SuppressWarnings("UnusedMethod")
-    private static @Nullable Object check(Predicate<Object> test, @Nullable Object component) throws Obstacle {
-        if (component != null && !test.test(component)) {
-            throw new Obstacle("a component is not preserved");
-        }
-        return component;
     }
 }

@@ -330,8 +330,16 @@ public final class TaggedCodec implements CodecSerde<Object> {
     /** The codecs of numbers keep nothing, because they are fast. With a tag, converting a number costs more than keeping it. */
     @Override
     public boolean canKeep(Object value) {
+        if (value instanceof String) {
+            return StandardCodecs.STRING.canKeep(value);
+        }
         boolean isNumber = value instanceof Long || value instanceof Integer || value instanceof Double;
         return types.contains(value.getClass()) && (isNumber || plain(value).canKeep(value));
+    }
+
+    @Override
+    public boolean canKeepAll(Class<?> type) {
+        return type.isRecord() && types.contains(type) && form(type).plain.canKeepAll(type);
     }
 
     @Override

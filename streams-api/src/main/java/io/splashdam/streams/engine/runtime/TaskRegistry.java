@@ -125,7 +125,7 @@ final class TaskRegistry {
                                 topic,
                                 config.applicationId() + "-" + topic,
                                 taskPlan.repartitionPartitionCounts().getOrDefault(topic, 0),
-                                taskPlan.order().isDeliveredAtOnce(topic)));
+                                taskPlan.order().delivery(topic)));
             }
         }
     }

@@ -118,6 +118,11 @@ public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubt
     }
 
     @Override
+    public boolean canKeepAll(Class<?> of) {
+        return json.canKeepAll(of);
+    }
+
+    @Override
     public @Nullable JsonClass jsonClass() {
         return json.jsonClass();
     }

@@ -151,6 +151,11 @@ public interface Codec<T> {
         return false;
     }
 
+    /** Returns true if this codec {@linkplain #canKeep can keep} each object of a class, unless it is too large to stay on the heap for long. */
+    default boolean canKeepAll(Class<?> type) {
+        return false;
+    }
+
     /** Returns true if a Java record that this codec {@linkplain #canKeep can keep} has the same bytes as each equal one. */
     default boolean writesEqualRecordsAlike() {
         return false;

@@ -143,6 +143,9 @@ public final class StandardCodecs {
     }
 
     private static final class StringCodec extends Standard<String> {
+        /** A longer text is copied faster than it is examined. */
+        private static final int MAX_KEPT_CHARACTERS = 64;
+
         StringCodec() {
             super("StringSerde", "string");
         }
@@ -155,6 +158,20 @@ public final class StandardCodecs {
         @Override
         public String deserialize(byte[] bytes, int at, int length) {
             return new String(bytes, at, length, StandardCharsets.UTF_8);
+        }
+
+        /** UTF-8 replaces a surrogate without a partner. */
+        @Override
+        public boolean canKeep(Object value) {
+            if (!(value instanceof String text) || text.length() > MAX_KEPT_CHARACTERS) {
+                return false;
+            }
+            for (int i = 0; i < text.length(); i++) {
+                if (Character.isSurrogate(text.charAt(i))) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 

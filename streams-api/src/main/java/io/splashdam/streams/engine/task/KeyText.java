@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.broker.console.WindowedKeys;
+import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StandardCodecs;
@@ -13,8 +14,9 @@ final class KeyText {
 
     private KeyText() {}
 
-    /** Shows the key as a number, as text or in hexadecimal. It calls no code of the application. */
-    static String of(Field key, Codec<?> codec) {
+    /** Shows the key as a number, as text or in hexadecimal. A key without bytes can be serialized, because its codec has kept it. */
+    static String of(Field read, Codec<?> codec) {
+        Field key = read.isNull() || read.length() >= 0 ? read : read.serialized(codec, new ByteSink(0));
         int length = Math.min(key.length(), MAX_SHOWN_KEY_BYTES);
         if (length <= 0) {
             return "";

@@ -27,6 +27,12 @@ final class LocalExchange implements SinkTarget {
         results = collected;
     }
 
+    /** Returns the only partition if its task processes the next record at once. Otherwise null. */
+    @Nullable
+    LocalPartition calledPartition() {
+        return partitions.length == 1 && results == null && partitions[0].isCalled() ? partitions[0] : null;
+    }
+
     @Override
     public int partitionCount() {
         return partitions.length;
@@ -44,7 +50,7 @@ final class LocalExchange implements SinkTarget {
         if (results != null) {
             results.add(target, serialized, keptBytes(serialized.value()));
         } else if (target.isCalled()) {
-            target.pass(serialized);
+            target.pass(serialized, serialized.key(), serialized.value());
         } else {
             target.add(serialized, keptBytes(serialized.value()));
         }

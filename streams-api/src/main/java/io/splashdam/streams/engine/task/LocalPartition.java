@@ -1,10 +1,12 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.order.Sequencer;
+import io.splashdam.streams.engine.plan.order.Delivery;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ public final class LocalPartition {
     private final LocalPartitions all;
     private final int index;
     private final TopicPartition partition;
-    private final boolean isDeliveredAtOnce;
+    private final Delivery delivery;
     private final RecordBatch pending = new RecordBatch();
 
     // For each pending record, where its input record was read. An error message names this position.
@@ -34,8 +36,8 @@ public final class LocalPartition {
     private @Nullable LongConsumer queue;
     private int delivered;
 
-    LocalPartition(LocalPartitions all, int index, TopicPartition partition, boolean isDeliveredAtOnce) {
-        this.isDeliveredAtOnce = isDeliveredAtOnce;
+    LocalPartition(LocalPartitions all, int index, TopicPartition partition, Delivery delivery) {
+        this.delivery = delivery;
         this.all = all;
         this.index = index;
         this.partition = partition;
@@ -52,23 +54,25 @@ public final class LocalPartition {
 
     /** Lets a sequencer decide when each record is delivered; see {@link Sequencer#exchange}. */
     void queueIn(Sequencer sequencer, int stage, boolean needsPositions) {
-        Runnable delivery = this::deliverNext;
+        Runnable next = this::deliverNext;
         all.addSequencer(sequencer);
         queue = addedBytes -> {
             all.onQueued(partition.topic(), addedBytes, !sequencer.hasExchanged());
-            sequencer.exchange(stage, needsPositions, delivery);
+            sequencer.exchange(stage, needsPositions, next);
         };
     }
 
     /** Returns true if the reader processes each record before its writer continues, so that {@link #pass} can be used. */
     boolean isCalled() {
-        return isDeliveredAtOnce && queue == null;
+        return queue == null
+                && (delivery == Delivery.AT_ONCE
+                        || (delivery == Delivery.ANY && pending.count() == 0 && !reader().readsAhead()));
     }
 
     /** Lets the reading task process a record, without a copy. */
-    void pass(Row serialized) {
+    void pass(Row sent, Field key, Field value) {
         TaskInput input = reader();
-        input.read(serialized, partition);
+        input.read(sent, key, value, partition);
         input.process();
     }
 
@@ -112,7 +116,7 @@ public final class LocalPartition {
             queue.accept(addedBytes);
             return;
         }
-        if (isDeliveredAtOnce) {
+        if (delivery == Delivery.AT_ONCE) {
             deliver();
             return;
         }

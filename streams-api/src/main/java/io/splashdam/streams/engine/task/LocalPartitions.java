@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.order.Sequencer;
+import io.splashdam.streams.engine.plan.order.Delivery;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -30,13 +31,13 @@ public final class LocalPartitions {
      * Creates the partitions of a repartition topic. Upstream topics must be added first.
      *
      * @param topicInLog the name that the topic would have in the log
-     * @param isDeliveredAtOnce true if the reader processes each record before its writer continues
      */
-    public void add(String topic, String topicInLog, int partitions, boolean isDeliveredAtOnce) {
+    public void add(String topic, String topicInLog, int partitions, Delivery allowed) {
+        // Several tasks would displace each other's entries from the processor's cache with each record.
+        Delivery delivery = allowed == Delivery.ANY && partitions > 1 ? Delivery.IN_BATCHES : allowed;
         List<LocalPartition> added = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
-            added.add(new LocalPartition(
-                    this, upstreamFirst.size() + i, new TopicPartition(topicInLog, i), isDeliveredAtOnce));
+            added.add(new LocalPartition(this, upstreamFirst.size() + i, new TopicPartition(topicInLog, i), delivery));
         }
         upstreamFirst.addAll(added);
         byTopic.put(topic, added);

@@ -98,6 +98,7 @@ final class SinkBuilder {
                     Codecs.forTopic(serdes.value(sink.name(), sink.valueSerde()), formats.topicInLog(topic)));
         }
         addOrderHeaders(sink, operator);
+        operator.callIfPossible();
         return operator;
     }
 

@@ -192,6 +192,7 @@ public final class TaskBuilder {
                 join(topologyNode, writer);
             }
         }
+        sources.values().forEach(input -> input.setStores(stores));
         Map<String, Outputs.TopicOutput> changelogs = new LinkedHashMap<>();
         for (StoreSpec store : subTopology.stores()) {
             if (stores != null && CallStore.hasName(store.name())) {

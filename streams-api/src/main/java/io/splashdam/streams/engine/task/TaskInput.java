@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.DroppedRecords.Cause;
 import io.splashdam.streams.engine.metrics.HotKey;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
@@ -80,6 +81,7 @@ public final class TaskInput {
     /** True if the value of the last processed or scanned record was deserialized. */
     private boolean hasReadValue;
 
+    private @Nullable StateStores stores;
     private long partitionTimeMs = TaskProgress.NONE;
 
     private final StreamTime streamTime;
@@ -199,13 +201,22 @@ public final class TaskInput {
         return readWrapped();
     }
 
-    /** Reads a record as the sink of an exchange has written it. It must not change until it has been processed. */
-    void read(Row sent, TopicPartition partition) {
+    /** Returns true if the task's stores are larger than their caches, so that a batch of keys is loaded faster than single ones. */
+    boolean readsAhead() {
+        return stores != null && stores.exceedCaches();
+    }
+
+    void setStores(@Nullable StateStores ofTask) {
+        stores = ofTask;
+    }
+
+    /** Reads a record that the sink of an exchange passes with this key and value. They must not change until it has been processed. */
+    void read(Row sent, Field key, Field value, TopicPartition partition) {
         Origin source = sent.origin();
         origin.moveTo(partition, source == null ? null : source.read(), source == null ? 0 : source.readOffset());
         begin(sent.timestampMs(), sent.headers());
-        wrap(sent.key(), format.key(), raw.key());
-        wrap(sent.value(), format.value(), raw.value());
+        wrap(key, format.key(), raw.key());
+        wrap(value, format.value(), raw.value());
         if (source != null) {
             origin.takeLine(source);
         }
@@ -265,8 +276,13 @@ public final class TaskInput {
 
     /** Takes the engine's own headers from a record. They can select its {@link #format}. */
     private void begin(long timestampMs, List<Header> headers) {
-        origin.setLine(LineHeader.find(headers));
-        raw.reuse(timestampMs, PositionHeader.remove(headers), origin);
+        if (headers.isEmpty()) {
+            origin.setLine(null);
+            raw.reuse(timestampMs, headers, origin);
+        } else {
+            origin.setLine(LineHeader.find(headers));
+            raw.reuse(timestampMs, PositionHeader.remove(headers), origin);
+        }
         if (sourceHeader != null) {
             carried = sourceHeader.take(raw, origin) ? origin.partition() : null;
             format = formats == null ? format : formats.apply(origin.topic());

@@ -62,6 +62,7 @@ final class TopicSink implements Operator {
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private final Row out = Row.reusable();
+    private @Nullable ExchangeCall call;
     private long bytesWithoutKey;
     private int plannedPartitions;
     private boolean carriesOrigins;
@@ -196,8 +197,26 @@ final class TopicSink implements Operator {
         isPrepared = isOn;
     }
 
+    /** Lets an exchange with one task be a call, unless its records need more than their keys and values. Called when all is set. */
+    void callIfPossible() {
+        boolean isPlain = !usesHeaders && !format.hasChanges() && !carriesOrigins && owner == null;
+        boolean isObserved = unreadValues != null || sequencer != null || writerHeader != null;
+        if (isPlain
+                && !isObserved
+                && (partitioner == null || !partitioner.isOfApplication())
+                && target instanceof LocalExchange exchange) {
+            call = new ExchangeCall(exchange, format);
+        }
+    }
+
     @Override
     public void process(Row in) {
+        if (call == null || isPrepared || !call.pass(in)) {
+            send(in);
+        }
+    }
+
+    private void send(Row in) {
         if (isPrepared) {
             out.key().wrapBytes(in.key().bytes(), 0, in.key().length());
             out.value().wrapBytes(in.value().isNull() ? null : in.value().toArray(format.value(), value));

@@ -7,6 +7,7 @@ import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.VersionedStore;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.KeySlots;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -63,6 +64,7 @@ public final class TableState {
     private final boolean precedesEvents;
 
     private final Codec<?> keySerde;
+    private final KeySlots slots;
     private final StoreValues values;
     private final Output output;
     private final Drops drops;
@@ -86,6 +88,7 @@ public final class TableState {
                 this.store.spec().shape().kind() == StoreShape.Kind.VERSIONED ? new VersionedStore(this.store) : null;
         this.history = versions == null ? null : TableHistory.of(context, this.store);
         this.keySerde = context.keyCodec(store.name(), store.keySerde());
+        this.slots = new KeySlots(this.store, keySerde);
         this.joinTimes = JoinTimes.ofTable(context, store.name(), keySerde);
         this.precedesEvents = context.readsTableTopic();
         this.values = new StoreValues(this.store, context.valueCodec(store.name(), store.valueSerde()));
@@ -148,10 +151,7 @@ public final class TableState {
             drops.addIncomplete(in);
             return DROPPED;
         }
-        Field bytes = in.key().serialized(keySerde, key);
-        int slot = versions == null
-                ? store.slot(bytes.bytes(), bytes.at(), bytes.length())
-                : versions.latestSlot(bytes.bytes(), bytes.at(), bytes.length());
+        int slot = versions == null ? slots.slot(in.key()) : latestSlot(versions, slots.bytes(in.key()));
         store.load();
         if (expiry != null) {
             expiry.advanceTo(in.timestampMs());
@@ -160,6 +160,10 @@ public final class TableState {
             }
         }
         return slot;
+    }
+
+    private static int latestSlot(VersionedStore in, Field key) {
+        return in.latestSlot(key.bytes(), key.at(), key.length());
     }
 
     /** Reports a row that replaces a newer row, or that follows an event which needed it. */

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.state.ByteSink;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.Expiry;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.KeySlots;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -203,19 +203,19 @@ public interface TableView {
         private final Codec<?> keySerde;
         private final StoreValues values;
         private final CachedChanges cached;
-        private final ByteSink buffer = new ByteSink(64);
+        private final KeySlots slots;
 
         StoreLookup(RawStore store, Codec<?> keySerde, Codec<?> valueSerde, CachedChanges cached) {
             this.store = store;
             this.cached = cached;
             this.keySerde = keySerde;
+            this.slots = new KeySlots(store, keySerde);
             this.values = new StoreValues(store, valueSerde);
         }
 
         @Override
         public Found find(Field key, Version version, long timestampMs) {
-            Field bytes = key.serialized(keySerde, buffer);
-            int slot = store.slot(bytes.bytes(), bytes.at(), bytes.length());
+            int slot = slots.slot(key);
             store.load();
             if (version == Version.LATEST && store.isPresent(slot)) {
                 cached.onJoined(slot);

@@ -180,7 +180,8 @@ final class WindowSlots {
     int find(Row in, @Nullable Window given) {
         count = 0;
         ownWindows.clear();
-        Field key = table.key(in);
+        // A key with several windows is serialized once for all of them.
+        Field key = advanceMs < size.ms() ? table.key(in) : in.key();
         long timestampMs = in.timestampMs();
         if (given != null) {
             addOwn(key, given.start(), given);
@@ -245,7 +246,7 @@ final class WindowSlots {
      * time was advanced before a restart or by another stream.
      */
     private boolean add(Field key, long windowStartMs) {
-        int slot = store.slot(key.bytes(), key.at(), key.length(), windowStartMs);
+        int slot = table.slot(key, store, windowStartMs);
         if (slot < 0) {
             return false;
         }

@@ -1,9 +1,10 @@
 package io.splashdam.streams.engine.operator.window;
 
-import io.splashdam.state.ByteSink;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.RawStore;
+import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.KeySlots;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -53,7 +54,7 @@ final class WindowedTable {
     private final int keyFrontBytes;
     private final int keyBackBytes;
     private final int valueFrontBytes;
-    private final ByteSink key = new ByteSink(64);
+    private final KeySlots slots;
     private final CachedChanges cached;
     private final Row flushed = Row.reusable();
 
@@ -77,6 +78,7 @@ final class WindowedTable {
             WindowedChanges changes) {
         this.store = context.store(spec.name());
         this.keySerde = keySerde;
+        this.slots = new KeySlots(store, keySerde);
         this.windowedSerde = windowedSerde;
         this.values = new StoreValues(store, valueSerde);
         this.output = context.output();
@@ -152,7 +154,12 @@ final class WindowedTable {
 
     /** Returns the serialized key of a row, which must have one. It is valid until the next call. */
     Field key(Row in) {
-        return in.key().serialized(keySerde, key);
+        return slots.bytes(in.key());
+    }
+
+    /** Returns the slot of a key's window, or -1 if its segment has expired. */
+    int slot(Field key, RawWindowStore windows, long startMs) {
+        return slots.slot(key, windows, startMs);
     }
 
     /** Returns true if announced keys are those of this table, and have their timestamps. */

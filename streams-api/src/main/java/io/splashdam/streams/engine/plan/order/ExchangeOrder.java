@@ -3,14 +3,18 @@ package io.splashdam.streams.engine.plan.order;
 import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.SubTopology;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Says how records pass the exchanges in memory between sub-topologies that take their records in one order. Immutable. */
 final class ExchangeOrder {
     private final Depths depths;
-    private final Set<String> deliveredAtOnce = new HashSet<>();
+    private final Map<String, Delivery> deliveries = new HashMap<>();
     private final Set<String> queued = new HashSet<>();
     private final boolean readsResults;
 
@@ -42,13 +46,24 @@ final class ExchangeOrder {
             if (!depths.isEven() && Depths.steps(topology, topic) > 0) {
                 queued.add(topic);
             } else if (!allowsBatches) {
-                deliveredAtOnce.add(topic);
+                deliveries.put(topic, Delivery.AT_ONCE);
+            }
+        }
+        for (String topic : exchanges) {
+            if (allowsBatches && together.stream().noneMatch(each -> leadsBack(topic, each.subTopology()))) {
+                deliveries.put(topic, Delivery.ANY);
             }
         }
     }
 
-    boolean isDeliveredAtOnce(String topic) {
-        return deliveredAtOnce.contains(topic);
+    /** An operator must not receive a record while it forwards another one. */
+    private static boolean leadsBack(String topic, SubTopology of) {
+        return of.sinks().stream().anyMatch(sink -> topic.equals(sink.topic()))
+                && of.sources().stream().anyMatch(source -> source.topics().contains(topic));
+    }
+
+    Optional<Delivery> delivery(String topic) {
+        return Optional.ofNullable(deliveries.get(topic));
     }
 
     boolean isQueued(String topic) {

@@ -439,9 +439,12 @@ public final class OrderPlan {
         return chain.hasWriter(applicationId);
     }
 
-    /** Returns true if a record passes the operators behind an exchange in memory before its writer continues. */
-    public boolean isDeliveredAtOnce(String topic) {
-        return exchangeOrders.values().stream().anyMatch(each -> each.isDeliveredAtOnce(topic));
+    /** Returns when the records of an exchange in memory pass the operators behind it. */
+    public Delivery delivery(String topic) {
+        return exchangeOrders.values().stream()
+                .flatMap(each -> each.delivery(topic).stream())
+                .findAny()
+                .orElse(Delivery.IN_BATCHES);
     }
 
     /** Returns true if the records of an exchange in memory wait for those of a lower depth. */

@@ -1,0 +1,75 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.streams.kstream.Consumed;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+
+/** An exchange with one task passes objects, but functions must get what a topic would give them. */
+class ExchangeCallTest {
+    record Shop(String city) {}
+
+    record Price(BigDecimal amount) {}
+
+    record Basket(List<String> items) {}
+
+    record Rounded(long cents) {
+        @Override
+        public long cents() {
+            return cents / 100 * 100;
+        }
+    }
+
+    private final List<Object> keys = new ArrayList<>();
+    private final List<Object> values = new ArrayList<>();
+
+    @Test
+    void immutableRecordsArriveAsTheyAre() {
+        var key = new Shop("Oslo");
+        var value = new Shop("Bergen");
+
+        exchange(key, value);
+
+        assertThat(keys).singleElement().isSameAs(key);
+        assertThat(values).singleElement().isSameAs(value);
+    }
+
+    @Test
+    void aValueThatCanChangeIsCopied() {
+        var basket = new Basket(new ArrayList<>(List.of("tea")));
+
+        exchange(new Shop("Oslo"), basket);
+        basket.items().clear();
+
+        assertThat(values).containsExactly(new Basket(List.of("tea")));
+    }
+
+    @Test
+    void whatSerializingChangesIsChanged() {
+        exchange(new Price(new BigDecimal("7.50")), new Rounded(250));
+        exchange("a\uD800", "b");
+
+        assertThat(keys).containsExactly(new Price(new BigDecimal("7.5")), "a?");
+        assertThat(values).containsExactly(new Rounded(200), "b");
+    }
+
+    private void exchange(Object key, Object value) {
+        var builder = new StreamsBuilder().withTypes(ExchangeCallTest.class);
+        builder.stream("in", Consumed.with(Serdes.String(), Serdes.String()))
+                .map((_, _) -> KeyValue.pair(key, value))
+                .repartition()
+                .foreach((receivedKey, receivedValue) -> {
+                    keys.add(receivedKey);
+                    values.add(receivedValue);
+                });
+        try (var driver = new TopologyTestDriver(builder.build())) {
+            driver.createInputTopic("in", new StringSerializer(), new StringSerializer())
+                    .pipeInput("k", "v");
+        }
+    }
+}
