@@ -3,8 +3,11 @@ package io.splashdam.s3;
 import io.splashdam.broker.storage.Upload;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -30,6 +33,17 @@ final class ObjectUpload extends Upload {
     static RequestBody bodyOf(byte[] bytes, int length) {
         return RequestBody.fromContentProvider(
                 () -> new ByteArrayInputStream(bytes, 0, length), length, "application/octet-stream");
+    }
+
+    /** Object Lock requires a checksum of each upload. This is the one that all servers know. */
+    static String md5Of(byte[] bytes, int length) {
+        try {
+            MessageDigest md5 = MessageDigest.getInstance("MD5");
+            md5.update(bytes, 0, length);
+            return Base64.getEncoder().encodeToString(md5.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Expected the JDK to support MD5, but it does not", e);
+        }
     }
 
     @Override
@@ -63,7 +77,8 @@ final class ObjectUpload extends Upload {
                                 request -> request.bucket(object.bucket())
                                         .key(object.key())
                                         .uploadId(uploadId)
-                                        .partNumber(number),
+                                        .partNumber(number)
+                                        .contentMD5(md5Of(buffer, filled)),
                                 bodyOf(buffer, filled)))
                 .eTag();
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
@@ -76,7 +91,10 @@ final class ObjectUpload extends Upload {
             Server.call(
                     object,
                     s3 -> s3.putObject(
-                            request -> request.bucket(object.bucket()).key(object.key()), bodyOf(buffer, filled)));
+                            request -> request.bucket(object.bucket())
+                                    .key(object.key())
+                                    .contentMD5(md5Of(buffer, filled)),
+                            bodyOf(buffer, filled)));
             return;
         }
         sendPart();

@@ -115,11 +115,19 @@ record S3Location(String bucket, String key, @Nullable FileStamp version, boolea
         if (isListedFolder || version != null) {
             return isListedFolder;
         }
-        ListObjectsV2Response page = Server.call(
-                this,
-                s3 -> s3.listObjectsV2(
-                        request -> request.bucket(bucket).prefix(prefix()).maxKeys(1)));
+        // A page may be empty although objects follow, for example after many delete markers.
+        ListObjectsV2Response page = firstKeys(1, null);
+        while (!key.isEmpty() && page.contents().isEmpty() && page.nextContinuationToken() != null) {
+            page = firstKeys(null, page.nextContinuationToken());
+        }
         return key.isEmpty() || !page.contents().isEmpty();
+    }
+
+    private ListObjectsV2Response firstKeys(@Nullable Integer count, @Nullable String token) throws IOException {
+        return Server.call(
+                this,
+                s3 -> s3.listObjectsV2(request ->
+                        request.bucket(bucket).prefix(prefix()).maxKeys(count).continuationToken(token)));
     }
 
     @Override
@@ -237,6 +245,7 @@ record S3Location(String bucket, String key, @Nullable FileStamp version, boolea
                             s3 -> s3.putObject(
                                     request -> request.bucket(bucket)
                                             .key(key)
+                                            .contentMD5(ObjectUpload.md5Of(content, content.length))
                                             .ifMatch(quoted(expected))
                                             .ifNoneMatch(expected == null ? "*" : null),
                                     ObjectUpload.bodyOf(content, content.length)))

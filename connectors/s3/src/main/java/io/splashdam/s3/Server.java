@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -34,6 +35,8 @@ final class Server {
     private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(30);
     private static final Set<String> TEMPORARY_CODES =
             Set.of("RequestTimeout", "ExpiredToken", "InternalError", "SlowDown");
+    private static final Set<String> REGION_CODES =
+            Set.of("AuthorizationHeaderMalformed", "IllegalLocationConstraintException");
 
     final SmallObjects smallObjects = new SmallObjects();
 
@@ -131,13 +134,22 @@ final class Server {
         if ((status >= 500 && status != 501) || status == 429 || status == 408 || TEMPORARY_CODES.contains(code)) {
             return new UnavailableException(answer, response);
         }
-        boolean isDenied = status == 401 || status == 403;
-        return new IOException(
-                answer
-                        + (isDenied
-                                ? "; check the credentials and their permissions for this bucket"
-                                : "; check AWS_ENDPOINT_URL and AWS_REGION"),
-                response);
+        String message = messageOf(response);
+        String remedy = "";
+        if (status == 401 || status == 403) {
+            remedy = "; check the credentials and their permissions for this bucket";
+        } else if (message.isEmpty() || status < 400 || REGION_CODES.contains(code)) {
+            remedy = "; check AWS_ENDPOINT_URL and AWS_REGION";
+        }
+        return new IOException(answer + (message.isEmpty() ? "" : ": " + message) + remedy, response);
+    }
+
+    /** Returns the first line of the server's own message. The response to a HEAD request has none. */
+    private static String messageOf(AwsServiceException response) {
+        AwsErrorDetails details = response.awsErrorDetails();
+        return details == null || details.errorCode() == null || details.errorMessage() == null
+                ? ""
+                : details.errorMessage().lines().findFirst().orElse("");
     }
 
     private static IOException failureWithoutResponse(Location location, RuntimeException failure) {
