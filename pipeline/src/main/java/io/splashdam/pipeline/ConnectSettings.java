@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param deadLetterTopic {@code errors.dead.letter.queue.topic.name}: receives the bad records, with the reason and the
  *     position in headers; null only logs them
  * @param retryTimeoutMs {@code errors.retry.timeout.ms}: how long temporary failures are retried; -1 for no limit. A pipeline that runs as a service has no limit
- * @param retryMaxDelayMs {@code errors.retry.delay.max.ms}: the maximum delay between two attempts
+ * @param retryMaxDelayMs {@code errors.retry.delay.max.ms}: the maximum delay between two attempts, unless the other system
+ *     asks for a longer one
  * @param topicPartitions {@code topic.partitions}: the number of partitions of topics that the connector creates; -1
  *     for the default
  * @param topicConfig {@code topic.config.NAME}: settings of the topics that the connector creates, by Kafka's names

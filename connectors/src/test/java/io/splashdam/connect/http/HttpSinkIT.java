@@ -1,6 +1,7 @@
 package io.splashdam.connect.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +20,7 @@ import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -171,7 +174,7 @@ class HttpSinkIT {
     @Test
     void overloadedServerIsRetried() throws Exception {
         Sink sink = open(HttpSink.lines(url()).withTimeoutMs(200));
-        for (int status : new int[] {429, 500, 503, 408}) {
+        for (int status : new int[] {429, 500, 503, 408, 409}) {
             answers.add(status);
             assertThatThrownBy(() -> sink.write(List.of(record(7, "a")), Map.of()))
                     .isInstanceOf(RetriableFailure.class)
@@ -187,6 +190,37 @@ class HttpSinkIT {
         assertThatThrownBy(() -> sink.write(List.of(record(7, "a")), Map.of()))
                 .isNotInstanceOf(RetriableFailure.class)
                 .hasMessage(origin() + " answered 403 server says; check url and the headers");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyTheBeginningOfAnEndlessResponseIsRead(boolean isCompressed) throws Exception {
+        server.createContext("/in", exchange -> {
+            exchange.getResponseHeaders().set("Content-Encoding", isCompressed ? "gzip" : "identity");
+            exchange.sendResponseHeaders(200, 0);
+            OutputStream body = exchange.getResponseBody();
+            try (OutputStream out = isCompressed ? new GZIPOutputStream(body) : body) {
+                while (end.getCount() > 0) {
+                    out.write(new byte[1 << 16]);
+                }
+            }
+        });
+
+        assertThatCode(() -> open(HttpSink.lines(url()).withTimeoutMs(5000)).write(List.of(record(7, "a")), Map.of()))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void aClusterAtItsLimitOfShardsIsRetried() {
+        for (String type : List.of("validation_exception", "illegal_argument_exception")) {
+            answer = "{\"errors\":true,\"items\":[{\"index\":{\"status\":400,\"error\":{\"type\":\"" + type
+                    + "\",\"reason\":\"Validation Failed: 1: this action would add [2] shards, but this cluster"
+                    + " currently has [1000]/[1000] maximum normal shards open;\"}}}]}";
+
+            assertThatThrownBy(() -> open(HttpSink.bulk(url(), "i")).write(List.of(record(0, "{}")), Map.of()))
+                    .isInstanceOf(RetriableFailure.class)
+                    .hasMessageContaining("maximum normal shards open");
+        }
     }
 
     @Test
@@ -267,7 +301,7 @@ class HttpSinkIT {
 
     @Test
     void throughServerErrorsEveryLineArrives(@TempDir Path temp) throws Exception {
-        answers.addAll(List.of(500, 429, 503, 500));
+        answers.addAll(List.of(500, 408, 503, 500));
         StringBuilder lines = new StringBuilder();
         for (int i = 0; i < 300; i++) {
             lines.append("line ").append(i).append('\n');

@@ -62,7 +62,7 @@ final class Receiver {
         }
         switch (mood) {
             case 0 -> {
-                exchange.getResponseHeaders().set("Retry-After", "3600");
+                exchange.getResponseHeaders().set("Retry-After", "0");
                 answer(exchange, 429, "too much");
             }
             case 1 -> answer(exchange, 503, "not now");

@@ -10,6 +10,9 @@ final class Backoff {
     static final long FIRST_DELAY_MS = 100;
     static final long GIVE_UP = -1;
 
+    /** A server with a wrong clock must not stop a connector for days. */
+    private static final long MAX_REQUESTED_DELAY_MS = 3_600_000;
+
     private final long maxDelayMs;
     private final RandomGenerator random;
     private long timeoutMs;
@@ -36,8 +39,7 @@ final class Backoff {
     }
 
     /**
-     * Returns the same, but at least {@code notBeforeMs}, which the external system asked for. The maximum delay still
-     * applies.
+     * Returns the same, but at least {@code notBeforeMs}, which the external system asked for, up to an hour.
      */
     long onFailure(long nowMs, long notBeforeMs) {
         if (firstFailureMs < 0) {
@@ -50,7 +52,8 @@ final class Backoff {
         long delayMs = Math.min(nextDelayMs, maxDelayMs);
         nextDelayMs = Math.min(2 * delayMs, maxDelayMs);
         long jittered = delayMs - delayMs / 10 + random.nextLong(delayMs / 5 + 1);
-        return Math.min(Math.max(jittered, Math.min(notBeforeMs, maxDelayMs)), leftMs);
+        return Math.min(
+                Math.max(jittered, Math.min(notBeforeMs, Math.max(maxDelayMs, MAX_REQUESTED_DELAY_MS))), leftMs);
     }
 
     void setTimeoutMs(long timeoutMs) {

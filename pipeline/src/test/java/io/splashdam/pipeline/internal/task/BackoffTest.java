@@ -31,10 +31,12 @@ class BackoffTest {
     }
 
     @Test
-    void requestedDelayIsLimitedByTheMaximum() {
+    void aRequestedDelayIsLimitedOnlyByAnHourAndTheTimeout() {
+        Backoff endless = new Backoff(-1, 1000, new Random(1));
+        assertThat(endless.onFailure(0, 60_000)).isEqualTo(60_000);
+        assertThat(endless.onFailure(0, 86_400_000)).isEqualTo(3_600_000);
         Backoff backoff = new Backoff(5000, 1000, new Random(1));
         assertThat(backoff.onFailure(0, 700)).isEqualTo(700);
-        assertThat(backoff.onFailure(0, 3_600_000)).isEqualTo(1000);
         assertThat(backoff.onFailure(4800, 3_600_000)).isEqualTo(200);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the response to a bulk request, which contains a result for each operation. Pure. */
@@ -11,7 +12,21 @@ final class BulkResponse {
     /** Errors with status 400 whose cause is the index and not the document. */
     private static final Set<String> INDEX_ERRORS = Set.of("invalid_index_name_exception", "index_closed_exception");
 
+    /** These errors have status 400 too. Their types differ between versions, and are also those of bad documents. */
+    private static final Pattern OF_INDEX = Pattern.compile(
+            "allowed in data streams|^no write index is defined|^pipeline with id \\[.*] does not exist");
+
+    private static final Pattern SHARD_LIMIT = Pattern.compile("^Validation Failed: .*this action would add .* shards");
+
+    private static final long BASE_BYTES = 1 << 20;
+    private static final long ITEM_BYTES = 2 << 10;
+
     private BulkResponse() {}
+
+    /** Returns a size that no response to a request exceeds. An error may quote its document twice. */
+    static int maxBytes(int operations, int requestBytes) {
+        return (int) Math.min(1 << 30, BASE_BYTES + ITEM_BYTES * operations + 2L * requestBytes);
+    }
 
     /** The result of one operation. */
     enum Outcome {
@@ -60,10 +75,13 @@ final class BulkResponse {
         int status = item.path("status").asInt();
         JsonNode error = item.path("error");
         boolean isOfIndex = INDEX_ERRORS.contains(error.path("type").asText())
-                || error.path("reason").asText().contains("allowed in data streams");
+                || OF_INDEX.matcher(error.path("reason").asText()).find();
+        boolean lacksShards = SHARD_LIMIT.matcher(error.path("reason").asText()).find();
         Outcome outcome = isOfIndex
                 ? Outcome.INDEX_ERROR
-                : outcome(operation, status, error.path("type").asText());
+                : lacksShards
+                        ? Outcome.TRY_LATER
+                        : outcome(operation, status, error.path("type").asText());
         String reason = outcome == Outcome.WRITTEN
                 ? ""
                 : status + " " + error.path("type").asText() + ": "

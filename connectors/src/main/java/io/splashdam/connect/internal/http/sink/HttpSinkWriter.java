@@ -109,7 +109,10 @@ public final class HttpSinkWriter implements Sink {
     }
 
     private void post(List<SinkRecord> records, WriteProgress progress) throws IOException {
-        Response response = requestSender.post(body(records), headers(records));
+        byte[] body = body(records);
+        int maxResponseBytes =
+                bulk == null ? RequestSender.SHOWN_RESPONSE_BYTES : BulkResponse.maxBytes(records.size(), body.length);
+        Response response = requestSender.post(body, headers(records), maxResponseBytes);
         if (response.isAccepted() && bulk != null) {
             read(bulk, records, response, progress);
         } else if (response.isAccepted()) {

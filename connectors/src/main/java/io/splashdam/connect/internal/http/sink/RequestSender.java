@@ -19,6 +19,9 @@ import java.util.zip.GZIPOutputStream;
 final class RequestSender {
     private static final String GZIP = "gzip";
 
+    /** Only the first line of a response is shown, unless it has the results of a bulk request. */
+    static final int SHOWN_RESPONSE_BYTES = 64 << 10;
+
     private final HttpSinkOptions.Target target;
     private final InstantSource clock;
     private final HttpSender client = new HttpSender(null);
@@ -39,16 +42,18 @@ final class RequestSender {
      * Sends a request. Returns the response if the server has accepted the request, or has rejected its content with
      * 400, 413 or 422.
      *
+     * @param maxResponseBytes the rest of a longer response is not read
      * @throws RetriableFailure if the server may accept the request later
      * @throws IOException if the server would reject every request
      */
-    Response post(byte[] body, Map<String, String> headers) throws IOException {
-        HttpResponse<byte[]> response = send(body, headers);
+    Response post(byte[] body, Map<String, String> headers, int maxResponseBytes) throws IOException {
+        HttpResponse<byte[]> response = send(body, headers, maxResponseBytes);
         int status = response.statusCode();
-        byte[] content = content(response);
+        byte[] content = content(response, maxResponseBytes);
         String description = target + " answered " + status + " "
                 + Text.firstLine(target.hideUrl(new String(content, StandardCharsets.UTF_8)));
-        if (status == 408 || status == 429 || status >= 500) {
+        // With 409, a receiver says that it is still working on an earlier request with this Idempotency-Key.
+        if (status == 408 || status == 409 || status == 429 || status >= 500) {
             throw new RetriableFailure(description, null, retryAfterMs(response));
         }
         if (status >= 300 && status < 400) {
@@ -76,7 +81,8 @@ final class RequestSender {
                 .orElse(0L);
     }
 
-    private HttpResponse<byte[]> send(byte[] body, Map<String, String> headers) throws IOException {
+    private HttpResponse<byte[]> send(byte[] body, Map<String, String> headers, int maxResponseBytes)
+            throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(target.url());
         headers.forEach(request::setHeader);
         if (target.isCompressed()) {
@@ -85,7 +91,7 @@ final class RequestSender {
         target.headers().forEach(request::setHeader);
         request.POST(HttpRequest.BodyPublishers.ofByteArray(target.isCompressed() ? compressed(body) : body));
         try {
-            return client.send(request, Duration.ofMillis(target.timeoutMs()), HttpResponse.BodyHandlers.ofByteArray());
+            return client.send(request, Duration.ofMillis(target.timeoutMs()), _ -> new FirstBytes(maxResponseBytes));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException(target + ": interrupted", e);
@@ -109,14 +115,14 @@ final class RequestSender {
      * Returns the content, decompressed if necessary: proxies compress responses even if the client has not asked for
      * it. Returns nothing for incomplete compressed content.
      */
-    private static byte[] content(HttpResponse<byte[]> response) {
+    private static byte[] content(HttpResponse<byte[]> response, int maxBytes) {
         boolean isCompressed =
                 response.headers().firstValue("Content-Encoding").orElse("").equalsIgnoreCase(GZIP);
         if (!isCompressed) {
             return response.body();
         }
         try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(response.body()))) {
-            return gzip.readAllBytes();
+            return gzip.readNBytes(maxBytes);
         } catch (IOException e) {
             return new byte[0];
         }
