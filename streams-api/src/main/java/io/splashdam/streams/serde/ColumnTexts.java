@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.type.ArrayType;
 import com.fasterxml.jackson.databind.type.CollectionType;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.databind.type.MapType;
+import com.fasterxml.jackson.databind.util.TokenBuffer;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the texts that sources give for columns of tables and files (ADR 181): JSON in a text for a nested record, a
- * collection or a map, hexadecimal digits after {@code \x} for bytes, and keys without quotes. Thread-safe.
+ * collection or a map, PostgreSQL's arrays, hexadecimal digits after {@code \x} for bytes, and keys without quotes. Thread-safe.
  */
 // A mapper's deserializers are never serialized.
 @SuppressWarnings("serial")
@@ -108,6 +109,12 @@ final class ColumnTexts {
             // An empty cell of a CSV file is null.
             if (in.hasToken(JsonToken.VALUE_STRING) && in.getText().isEmpty()) {
                 return null;
+            }
+            if (in.hasToken(JsonToken.VALUE_STRING) && _delegatee.logicalType() != LogicalType.Map) {
+                TokenBuffer array = context.bufferForInputBuffering(in);
+                if (PostgresArray.convert(in.getText(), array)) {
+                    return _delegatee.deserialize(array.asParserOnFirstToken(), context);
+                }
             }
             return hasJson(in) ? readJson(in, _delegatee, context) : super.deserialize(in, context);
         }

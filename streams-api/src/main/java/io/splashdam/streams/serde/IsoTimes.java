@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
+import io.splashdam.streams.engine.values.DateText;
 import io.splashdam.streams.engine.values.InstantText;
 import java.io.IOException;
 import java.time.DateTimeException;
@@ -164,7 +165,7 @@ final class IsoTimes {
         T read(String text, DeserializationContext context) throws JsonMappingException {
             try {
                 return parse.apply(rules.forText(text), text);
-            } catch (TimeText.Mismatch e) {
+            } catch (TimeText.Mismatch | DateText.Ambiguous e) {
                 throw ExactScalars.refusal(context, type, text, String.valueOf(e.getMessage()));
             } catch (DateTimeException e) {
                 throw ExactScalars.refusal(

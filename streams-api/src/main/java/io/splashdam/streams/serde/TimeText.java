@@ -1,6 +1,7 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import io.splashdam.streams.engine.values.DateText;
 import io.splashdam.streams.engine.values.InstantText;
 import java.text.ParsePosition;
 import java.time.DateTimeException;
@@ -29,8 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the dates and times of one field: with the pattern of its {@link JsonFormat}, or else as ISO 8601 and in the forms
- * of SQL, such as {@code 2026-01-01 00:46:40+00}. It never guesses a zone, and never drops a part of a text. Thread-safe.
+ * Reads the dates and times of one field: with the pattern of its {@link JsonFormat}, or else as ISO 8601, in the forms
+ * of SQL, such as {@code 2026-01-01 00:46:40+00}, and in those of {@link DateText}. It never guesses a zone, and never drops a part of a text. Thread-safe.
  */
 final class TimeText {
     static final TimeText STANDARD = new TimeText("", null, null);
@@ -80,6 +81,7 @@ final class TimeText {
         }
     }
 
+    /** Empty unless the field has one. It stays for a text that is read as ISO 8601 instead. */
     private final String pattern;
 
     /** Null without a pattern. */
@@ -134,12 +136,12 @@ final class TimeText {
         var position = new ParsePosition(0);
         boolean looksLikePattern =
                 formatter.parseUnresolved(text, position) != null && position.getIndex() == text.length();
-        return looksLikePattern ? this : new TimeText("", null, zone);
+        return looksLikePattern ? this : new TimeText(pattern, null, zone);
     }
 
     /** Describes the texts that can be read. */
     String expected() {
-        return formatter != null
+        return !pattern.isEmpty()
                 ? "expected the pattern " + pattern
                 : "expected ISO 8601 text; declare another form with @JsonFormat(pattern = \"…\")";
     }
@@ -224,7 +226,9 @@ final class TimeText {
         if (formatter != null) {
             return formatter.parse(text);
         }
-        String iso = text.endsWith(UTC) ? text.substring(0, text.length() - UTC.length()) + "Z" : text;
+        // A pattern may declare another order than the usual one.
+        String iso = pattern.isEmpty() ? DateText.toIso(text) : text;
+        iso = iso.endsWith(UTC) ? iso.substring(0, iso.length() - UTC.length()) + "Z" : iso;
         iso = withIsoYear(iso);
         int space = iso.indexOf(' ');
         if (space > 0 && space < iso.indexOf(':')) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.splashdam.streams.engine.serde.CheckedJson;
@@ -17,8 +18,15 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +80,76 @@ class ExportedValuesTest {
         assertThat(read(Unit.class, "'piece'")).isEqualTo(Unit.PIECE);
         assertThat(read(Unit.class, "'Mb'")).isEqualTo(Unit.Mb);
         refused(Unit.class, "'pieces'", "pieces", "PIECE");
+    }
+
+    enum Size {
+        SMALL,
+        @JsonEnumDefaultValue
+        OTHER
+    }
+
+    record Parcel(Size size) {}
+
+    @Test
+    void anUnknownConstantIsTheDeclaredDefault() {
+        assertThat(read(Parcel.class, "{'size':'huge'}").size()).isEqualTo(Size.OTHER);
+        assertThat(read(Parcel.class, "{'size':'small'}").size()).isEqualTo(Size.SMALL);
+    }
+
+    @Test
+    void aDateThatCanMeanOnlyOneDayIsRead() {
+        Random random = new Random(126);
+        for (int round = 0; round < 300; round++) {
+            LocalDateTime time =
+                    LocalDate.ofEpochDay(random.nextInt(30_000)).atTime(random.nextInt(24), random.nextInt(60));
+            for (String pattern :
+                    "yyyy/MM/dd|yyyy-M-d|yyyy.MM.dd|dd.MM.yyyy|d.M.yyyy|d MMM yyyy|dd-MMM-yyyy|MMMM d, yyyy|d/M/yyyy|MM/dd/yyyy|dd-MM-yyyy"
+                            .split("\\|", -1)) {
+                String day =
+                        DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH).format(time);
+                boolean hasOrder = !pattern.matches("[dM]{1,2}[/-][dM]{1,2}[/-]yyyy");
+                if (hasOrder || time.getDayOfMonth() > 12 || time.getDayOfMonth() == time.getMonthValue()) {
+                    String clock = DateTimeFormatter.ofPattern(round % 2 == 0 ? " H:mm" : " h:mm:ss a", Locale.ENGLISH)
+                            .format(time);
+                    assertThat(read(LocalDate.class, "'" + day + "'")).isEqualTo(time.toLocalDate());
+                    assertThat(read(LocalDateTime.class, "'" + day + clock + "'"))
+                            .isEqualTo(time);
+                } else {
+                    refused(LocalDate.class, "'" + day + "'", "order of day and month", "@JsonFormat(pattern");
+                }
+            }
+        }
+        assertThat(read(Instant.class, "'2026/01/01 13:00:00 +01:00'")).isEqualTo(NOON);
+        for (String text : List.of("02.03.26", "30.02.2026", "03.25.2026", "2 Mai 2026", "1.1.2026 13:00 PM")) {
+            refused(LocalDateTime.class, "'" + text + "'", text, "@JsonFormat(pattern");
+        }
+        refused(Patterns.class, "{'local':'3.4.2026'}", "3.4.2026");
+    }
+
+    record Tagged(List<String> tags, List<List<Integer>> grid, Set<Boolean> flags) {}
+
+    @Test
+    void anArrayOfPostgresFitsACollection() throws Exception {
+        assertThat(read(Tagged.class, "{'tags':'{}','grid':'[0:1][1:1]={{1},{NULL}}','flags':'{t,f}'}"))
+                .hasToString("Tagged[tags=[], grid=[[1], [null]], flags=[true, false]]");
+        for (String text : List.of("{a", "{a,}", "{a}b", "{a{b}}", "{\\'a\\':1}")) {
+            refused(Tagged.class, "{'tags':'" + text + "'}", "at /tags");
+        }
+        Random random = new Random(126);
+        List<String> pieces = List.of("a", "NULL", "\"", "\\", ",", "{", "}", " ", "é");
+        for (int round = 0; round < 500; round++) {
+            List<String> tags = Stream.generate(() -> random.ints(random.nextInt(4), 0, pieces.size())
+                            .mapToObj(pieces::get)
+                            .collect(Collectors.joining()))
+                    .limit(random.nextInt(4))
+                    .toList();
+            String array = tags.stream()
+                    .map(tag -> tag.matches("[aé]+") ? tag : '"' + tag.replaceAll("[\"\\\\]", "\\\\$0") + '"')
+                    .collect(Collectors.joining(",", "{", "}"));
+            String json = JsonSerde.DEFAULT_MAPPER.writeValueAsString(Map.of("tags", array));
+
+            assertThat(read(Tagged.class, json).tags()).as(array).isEqualTo(tags);
+        }
     }
 
     @Test
