@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** Runs a server of MariaDB or MySQL with its own directory and port. Its time zone is +08:00, and it accepts zero dates. */
-final class Mysql implements AutoCloseable {
+public final class Mysql implements AutoCloseable {
     private static final Path MARIADB = Path.of("/usr/sbin/mariadbd");
 
     /** Debian has no MySQL. {@code .ci/install --soak} installs it here if it can. */
@@ -44,7 +44,7 @@ final class Mysql implements AutoCloseable {
     }
 
     /** Returns a server of MariaDB that all test classes of this process share. It is stopped when the process ends. */
-    static synchronized Mysql sharedMariaDb() throws Exception {
+    public static synchronized Mysql sharedMariaDb() throws Exception {
         if (!Files.isExecutable(MARIADB)) {
             return Programs.missing("MariaDB server in " + MARIADB);
         }
@@ -80,7 +80,7 @@ final class Mysql implements AutoCloseable {
     }
 
     /** Returns the URL of a new, empty database for the driver {@code mariadb} or {@code mysql}. */
-    String newUrl(String driver) throws SQLException {
+    public String newUrl(String driver) throws SQLException {
         String database = "d" + UUID.randomUUID().toString().replace("-", "");
         try (Connection connection = DriverManager.getConnection(url(driver, ""))) {
             Tables.execute(connection, "CREATE DATABASE " + database);

@@ -63,4 +63,23 @@ class PostgresTypesIT {
             assertThat(rejected.get(5L)).contains("column data", "AP8=", "Base64");
         }
     }
+
+    @Test
+    void theDatabaseDoesNotChooseTheOrderOfDayAndMonth() throws Exception {
+        try (Connection connection = Postgres.shared().connect()) {
+            Tables.execute(
+                    connection, "DROP TABLE IF EXISTS days, splashdam_offsets", "CREATE TABLE days (day TIMESTAMP)");
+
+            var rejected = Delivery.deliver(
+                    JdbcSink.into(Postgres.shared().database(), "days"),
+                    "{\"day\":\"02.03.2026\"}",
+                    "{\"day\":\"25/03/2026 9:05\"}",
+                    "{\"day\":\"03/04/2026\"}",
+                    "{\"day\":\"03/04/26 10:00\"}");
+
+            assertThat(Tables.rows(connection, "SELECT day::text FROM days ORDER BY 1"))
+                    .containsExactly("2026-03-02 00:00:00", "2026-03-25 09:05:00");
+            assertThat(rejected.values()).hasSize(2).allMatch(reason -> reason.contains("@JsonFormat"));
+        }
+    }
 }

@@ -7,8 +7,10 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.jdbc.Database;
+import io.splashdam.connect.jdbc.Delivery;
 import io.splashdam.connect.jdbc.JdbcSink;
 import io.splashdam.connect.jdbc.JdbcTableSource;
+import io.splashdam.connect.jdbc.Mysql;
 import io.splashdam.connect.jdbc.Postgres;
 import io.splashdam.connect.jdbc.Tables;
 import io.splashdam.pipeline.Pipeline;
@@ -16,16 +18,22 @@ import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RunOptions;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.serde.JsonSerde;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,5 +141,40 @@ class ExistingTablesIT {
         }
 
         assertThat(read(Database.at(url()), "flags", Flags.class)).containsExactly(new Flags(1, 1, true));
+    }
+
+    record Payment(
+            int id, Instant at, LocalDateTime local, BigInteger serial, float share, boolean paid, List<String> tags) {}
+
+    @Test
+    void aTableOfMariaDbIsReadBackIntoItsClass() throws Exception {
+        Database database = Database.at(Mysql.sharedMariaDb().newUrl("mariadb"));
+        var payment = new Payment(
+                1,
+                Instant.parse("2027-01-02T10:00:00.250Z"),
+                LocalDateTime.parse("2027-01-02T11:00"),
+                BigInteger.TEN.pow(20),
+                0.1f,
+                true,
+                List.of("a"));
+
+        run(reading("id\n1\n")
+                .application(
+                        "copy",
+                        builder -> builder.stream("in", Consumed.of(Map.class))
+                                .mapValues(_ -> payment)
+                                .to("out", Produced.with(Serdes.String(), JsonSerde.of(Payment.class))))
+                .sink("out", JdbcSink.into(database, "payments").upserting("id").creatingTable()));
+
+        assertThat(read(database, "payments", Payment.class)).containsExactly(payment);
+    }
+
+    @Test
+    void aTableOfMariaDbMayHaveAKeyOfFourTexts() throws Exception {
+        Database database = Database.at(Mysql.sharedMariaDb().newUrl("mariadb"));
+        JdbcSink sink = JdbcSink.into(database, "made").upserting("a", "b", "c", "d", "n");
+
+        assertThat(Delivery.deliver(sink.creatingTable(), "{\"a\":\"1\",\"b\":\"2\",\"c\":\"3\",\"d\":\"4\",\"n\":5}"))
+                .isEmpty();
     }
 }

@@ -9,6 +9,7 @@ import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.row.BadRowException;
 import io.splashdam.pipeline.internal.row.JsonRow;
+import io.splashdam.streams.engine.values.DateText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -51,6 +52,9 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
     private static final Pattern BEYOND_MICROSECONDS = Pattern.compile("\\.\\d{6}0*[1-9]");
 
     private static final int MAX_CHARS_SHOWN = 60;
+
+    private static final Set<FieldType.Kind> KINDS_WITH_DATES =
+            Set.of(FieldType.Kind.DATE, FieldType.Kind.TIMESTAMP, FieldType.Kind.TIMESTAMPTZ);
 
     private static final Set<Integer> TYPES_WITHOUT_EMPTY_TEXT = Set.of(
             Types.TINYINT,
@@ -115,10 +119,11 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
      * @throws BadRowException if the database would accept the value, but store another one
      */
     @Nullable
-    Object convert(@Nullable Object value, @Nullable FieldType type) throws BadRowException {
-        if (value == null || isEmptyForNull(value)) {
+    Object convert(@Nullable Object given, @Nullable FieldType type) throws BadRowException {
+        if (given == null || isEmptyForNull(given)) {
             return null;
         }
+        Object value = given instanceof String text && hasDates(type) ? isoDate(text) : given;
         if (type == null || type.kind() == FieldType.Kind.TEXT) {
             checkInteger(value);
         }
@@ -141,6 +146,23 @@ record SinkColumn(DatabaseColumn column, Dialect dialect) {
             }
         }
         return value;
+    }
+
+    /** A column of SQLite keeps any text, so only the class can say that it has dates. */
+    private boolean hasDates(@Nullable FieldType type) {
+        if (dialect != Dialect.SQLITE) {
+            return column.type() == Types.DATE || column.type() == Types.TIMESTAMP || column.hasTimeZone();
+        }
+        return type != null && KINDS_WITH_DATES.contains(type.kind());
+    }
+
+    /** The database would choose the order of day and month by its own settings. */
+    private String isoDate(String text) throws BadRowException {
+        try {
+            return DateText.toIso(text);
+        } catch (DateText.Ambiguous e) {
+            throw mismatch(text, "it " + e.getMessage() + ", and name that class with value.class");
+        }
     }
 
     private void checkInteger(Object value) throws BadRowException {

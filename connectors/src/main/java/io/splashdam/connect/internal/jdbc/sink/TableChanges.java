@@ -102,7 +102,7 @@ final class TableChanges {
         if (table.dialect() == Dialect.MYSQL) {
             return;
         }
-        String sql = ColumnTypes.sql(type, table.dialect(), contains(sink.keyColumns(), column));
+        String sql = ColumnTypes.sql(type, table.dialect(), List.of());
         String wanted = table.dialect() == Dialect.SQLITE ? sql.toLowerCase(Locale.ROOT) : describe(sql);
         if (!typeOf(column).equals(wanted)) {
             addRetyped(column, wanted);

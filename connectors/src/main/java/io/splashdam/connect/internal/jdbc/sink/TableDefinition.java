@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -260,13 +261,20 @@ final class TableDefinition {
                     sink.database() + ": auto.create and auto.evolve support PostgreSQL, SQLite, MySQL and H2;"
                             + " create the column " + names.get(index) + " of table " + sink.table() + " yourself");
         }
-        FieldType type = types.get(index);
         boolean isKey = key.contains(names.get(index));
+        List<FieldType> keyTypes = IntStream.range(0, names.size())
+                .filter(each -> isKey && key.contains(names.get(each)))
+                .mapToObj(this::typeAt)
+                .toList();
         String definition = identifier(names.get(index), connection) + " "
-                + ColumnTypes.sql(type == null ? FieldType.of(Kind.TEXT) : type, dialect, isKey)
+                + ColumnTypes.sql(typeAt(index), dialect, keyTypes)
                 + (isKey ? " NOT NULL" : "");
         listener.onColumn(names.get(index), definition);
         return definition;
+    }
+
+    private FieldType typeAt(int index) {
+        return Objects.requireNonNullElse(types.get(index), FieldType.of(Kind.TEXT));
     }
 
     private static String quote(Connection connection) throws SQLException {

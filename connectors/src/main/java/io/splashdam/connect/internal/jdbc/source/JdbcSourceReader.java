@@ -58,7 +58,7 @@ public final class JdbcSourceReader implements Source {
         this.databaseTable = ordered.table();
         this.id = ordered.id();
         this.time = ordered.time();
-        this.reader = new RowReader(databaseTable);
+        this.reader = new RowReader(databaseTable, connection);
         this.openInserts = OpenInserts.of(source, connection, ordered);
         if (time != null && time.column().hasTimeZone() && databaseTable.dialect() == Dialect.MYSQL) {
             // The position is compared with the column in the time zone of the session.

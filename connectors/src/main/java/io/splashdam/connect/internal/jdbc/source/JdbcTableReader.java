@@ -71,7 +71,7 @@ public final class JdbcTableReader implements Source {
         this.comparison = comparison;
         this.writer = writer;
         DatabaseTable table = DatabaseTable.find(source.database(), connection, source.table());
-        this.reader = new RowReader(table);
+        this.reader = new RowReader(table, connection);
         boolean isKeyOfTable = source.keyColumns().isEmpty() && !source.table().startsWith("(");
         for (String name : isKeyOfTable ? table.primaryKey(connection) : source.keyColumns()) {
             keys.add(table.column(name));
@@ -210,7 +210,7 @@ public final class JdbcTableReader implements Source {
     private @Nullable String key(ResultSet row) throws SQLException, IOException, BadRowException {
         Object value = null;
         for (DatabaseColumn column : keys) {
-            value = reader.value(row, column);
+            value = reader.field(row, column);
             if (value == null) {
                 return null;
             }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +36,11 @@ final class RowReader {
     private final DatabaseTable databaseTable;
     private final StringBuilder selected = new StringBuilder("*");
     private final int count;
+    private final Set<String> instants;
 
     /** Throws an exception with one line if the type of a column has no text. */
-    RowReader(DatabaseTable databaseTable) throws IOException {
+    RowReader(DatabaseTable databaseTable, Connection connection) throws IOException, SQLException {
+        this.instants = databaseTable.instantsInUtc(connection);
         this.databaseTable = databaseTable;
         int lastIndex = databaseTable.columns().size();
         for (DatabaseColumn databaseColumn : databaseTable.columns()) {
@@ -105,13 +108,20 @@ final class RowReader {
         return columns.get(index).value(row, indexes.get(index));
     }
 
+    /** Returns the same as a record has it: with the zone of an instant, which the database cannot compare. */
+    @Nullable
+    Object field(ResultSet row, DatabaseColumn column) throws SQLException, BadRowException {
+        Object value = value(row, column);
+        return value != null && instants.contains(column.name()) ? value + "Z" : value;
+    }
+
     /** Returns some columns of the current row as a JSON object. */
     byte[] json(ResultSet row, List<DatabaseColumn> wanted) throws SQLException, IOException, BadRowException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.writeStartObject();
             for (DatabaseColumn column : wanted) {
-                Object value = value(row, column);
+                Object value = field(row, column);
                 json.writeFieldName(column.name());
                 if (value == null) {
                     json.writeNull();

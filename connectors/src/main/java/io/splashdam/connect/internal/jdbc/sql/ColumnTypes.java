@@ -6,6 +6,7 @@ import io.splashdam.pipeline.internal.row.JsonRow.Literal;
 import io.splashdam.pipeline.internal.row.JsonRow.Nested;
 import java.io.IOException;
 import java.sql.Types;
+import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,13 @@ public final class ColumnTypes {
      * comment, and MySQL only the second one.
      */
     private static final String MYSQL_EXACT_COLLATION = "/*M! utf8mb4_nopad_bin */ /*!80017 utf8mb4_0900_bin */";
+
+    /** Marks a {@code DATETIME} of MySQL that holds instants, so that a source can give them their zone. */
+    static final String MYSQL_INSTANT_COMMENT = "instant in UTC";
+
+    private static final int MYSQL_KEY_BYTES = 3072;
+    private static final int MYSQL_KEY_LENGTH = 255;
+    private static final int MYSQL_DECIMAL_BYTES = 30;
 
     private static final String DAY = "\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])";
     private static final String TIME = DAY + "T\\d\\d:\\d\\d(:\\d\\d(\\.\\d{1,9})?)?";
@@ -70,11 +78,17 @@ public final class ColumnTypes {
         };
     }
 
-    /** Returns the SQL for a type. */
-    public static String sql(FieldType type, Dialect dialect, boolean isKey) {
+    /**
+     * Returns the SQL for a type.
+     *
+     * @param key the types of all columns of the key if the column is one of them, and otherwise empty
+     */
+    public static String sql(FieldType type, Dialect dialect, List<FieldType> key) {
+        boolean isKey = !key.isEmpty();
         String text = switch (dialect) {
             case H2 -> "VARCHAR";
-            case MYSQL -> isKey ? "VARCHAR(255) COLLATE " + MYSQL_EXACT_COLLATION : "LONGTEXT";
+            case MYSQL ->
+                isKey ? "VARCHAR(" + mysqlKeyCharacters(key) + ") COLLATE " + MYSQL_EXACT_COLLATION : "LONGTEXT";
             default -> "TEXT";
         };
         boolean isStandard = dialect == Dialect.POSTGRESQL || dialect == Dialect.H2;
@@ -87,23 +101,43 @@ public final class ColumnTypes {
             case DOUBLE -> "DOUBLE PRECISION";
             case DECIMAL -> decimal(type, dialect, text);
             // A column of text would keep all digits in SQLite too, but would sort 10.5 before 9.5.
-            case BIGDECIMAL, BIGINTEGER -> decimal(NUMBER, dialect, text);
+            case BIGDECIMAL -> decimal(NUMBER, dialect, text);
+            case BIGINTEGER -> dialect == Dialect.MYSQL ? "DECIMAL(65, 0)" : decimal(NUMBER, dialect, text);
             case TEXT -> text;
             case BYTES ->
-                isStandard ? "BYTEA" : dialect == Dialect.SQLITE ? "BLOB" : isKey ? "VARBINARY(255)" : "LONGBLOB";
+                isStandard
+                        ? "BYTEA"
+                        : dialect == Dialect.SQLITE
+                                ? "BLOB"
+                                : isKey ? "VARBINARY(" + MYSQL_KEY_LENGTH + ")" : "LONGBLOB";
             case DATE -> dialect == Dialect.SQLITE ? text : "DATE";
             case TIME -> isStandard ? "TIME" + digits : dialect == Dialect.MYSQL ? "TIME(6)" : text;
             case TIMESTAMP -> isStandard ? "TIMESTAMP" + digits : dialect == Dialect.MYSQL ? "DATETIME(6)" : text;
             case TIMESTAMPTZ ->
                 switch (dialect) {
                     // The TIMESTAMP of MySQL ends in 2038.
-                    case MYSQL -> "DATETIME(6)";
+                    case MYSQL -> "DATETIME(6) COMMENT '" + MYSQL_INSTANT_COMMENT + "'";
                     case SQLITE -> SQLITE_INSTANT;
                     default -> "TIMESTAMP" + digits + " WITH TIME ZONE";
                 };
             case UUID -> isStandard ? "UUID" : text;
             case JSON -> dialect == Dialect.POSTGRESQL ? "JSONB" : text;
         };
+    }
+
+    /** Divides what the other columns leave of a key among its texts, whose characters count with four bytes. */
+    private static int mysqlKeyCharacters(List<FieldType> key) {
+        int texts = 0;
+        int leftBytes = MYSQL_KEY_BYTES;
+        for (FieldType type : key) {
+            switch (type.kind()) {
+                case TEXT, UUID, JSON -> texts++;
+                case BYTES -> leftBytes -= MYSQL_KEY_LENGTH;
+                case DECIMAL, BIGDECIMAL, BIGINTEGER -> leftBytes -= MYSQL_DECIMAL_BYTES;
+                default -> leftBytes -= Long.BYTES;
+            }
+        }
+        return Math.clamp(leftBytes / (4L * Math.max(1, texts)), 1, MYSQL_KEY_LENGTH);
     }
 
     private static String decimal(FieldType type, Dialect dialect, String text) {

@@ -170,6 +170,14 @@ public record DatabaseTable(String name, String sql, Dialect dialect, List<Datab
         return columnsOfMysql(connection, "Extra LIKE '%on update%'");
     }
 
+    /** Returns the {@code DATETIME} columns of MySQL that a sink has created for instants. A query has none. */
+    public Set<String> instantsInUtc(Connection connection) throws SQLException {
+        return sql.matches("(`[^`]+`|\\w+)(\\.(`[^`]+`|\\w+))?")
+                ? columnsOfMysql(
+                        connection, "Type LIKE 'datetime%' AND Comment = '" + ColumnTypes.MYSQL_INSTANT_COMMENT + "'")
+                : Set.of();
+    }
+
     /** Returns the columns of MySQL that treat some different texts as equal. Most binary collations ignore spaces at the end. */
     public Set<String> inexactTextColumns(Connection connection) throws SQLException {
         return columnsOfMysql(
