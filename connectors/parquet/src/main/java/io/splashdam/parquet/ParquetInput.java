@@ -38,6 +38,7 @@ public final class ParquetInput implements RowInput {
 
     private final FileChannel file;
     private final MessageType schema;
+    private final boolean readsBinaryAsString;
     private final MessageColumnIO columns;
     private final Iterator<BlockMetaData> groups;
     private @Nullable RecordReader<Group> rows;
@@ -47,16 +48,17 @@ public final class ParquetInput implements RowInput {
     /** Provides the service. */
     public static final class Factory implements RowInput.Factory {
         @Override
-        public RowInput open(FileChannel file, long skippedRows) throws IOException {
+        public RowInput open(FileChannel file, long skippedRows, boolean readsBinaryAsString) throws IOException {
             try {
-                return new ParquetInput(file, footer(file), skippedRows);
+                return new ParquetInput(file, footer(file), skippedRows, readsBinaryAsString);
             } catch (RuntimeException e) {
                 throw failure(e);
             }
         }
     }
 
-    private ParquetInput(FileChannel file, ParquetMetadata footer, long skippedRows) {
+    private ParquetInput(FileChannel file, ParquetMetadata footer, long skippedRows, boolean readsBinaryAsString) {
+        this.readsBinaryAsString = readsBinaryAsString;
         this.file = file;
         this.schema = footer.getFileMetaData().getSchema();
         this.columns = new ColumnIOFactory(footer.getFileMetaData().getCreatedBy()).getColumnIO(schema);
@@ -92,7 +94,7 @@ public final class ParquetInput implements RowInput {
         } catch (RuntimeException e) {
             throw failure(e);
         }
-        return row == null ? null : RowJson.of(row);
+        return row == null ? null : RowJson.of(row, readsBinaryAsString);
     }
 
     private @Nullable Group nextRow() {

@@ -22,15 +22,17 @@ final class RowJson {
     private static final JsonFactory JSON = new JsonFactory();
 
     private final JsonGenerator out;
+    private final boolean readsBinaryAsString;
 
-    private RowJson(JsonGenerator out) {
+    private RowJson(JsonGenerator out, boolean readsBinaryAsString) {
         this.out = out;
+        this.readsBinaryAsString = readsBinaryAsString;
     }
 
-    static byte[] of(Group row) throws IOException, BadFormat {
+    static byte[] of(Group row, boolean readsBinaryAsString) throws IOException, BadFormat {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
         try (JsonGenerator out = JSON.createGenerator(bytes)) {
-            new RowJson(out).struct(row);
+            new RowJson(out, readsBinaryAsString).struct(row);
         }
         return bytes.toByteArray();
     }
@@ -107,9 +109,9 @@ final class RowJson {
         out.writeEndObject();
     }
 
-    private static Object scalar(Group group, int field, int index) throws BadFormat {
+    private Object scalar(Group group, int field, int index) throws BadFormat {
         try {
-            return Scalars.of(group, field, index);
+            return Scalars.of(group, field, index, readsBinaryAsString);
         } catch (CharacterCodingException | DateTimeException e) {
             Type type = group.getType().getType(field);
             throw new BadFormat("the column " + type.getName() + " has a value that is not valid for its type "

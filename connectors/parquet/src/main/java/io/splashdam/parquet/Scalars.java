@@ -41,7 +41,7 @@ final class Scalars {
     private Scalars() {}
 
     /** Returns a {@link Boolean}, a {@link Number} or a {@link String}. */
-    static Object of(Group group, int field, int index) throws CharacterCodingException {
+    static Object of(Group group, int field, int index, boolean readsBinaryAsString) throws CharacterCodingException {
         PrimitiveType type = group.getType().getType(field).asPrimitiveType();
         LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
         boolean isUnsigned = logical instanceof IntLogicalTypeAnnotation integer && !integer.isSigned();
@@ -58,7 +58,11 @@ final class Scalars {
                 yield isUnsigned ? new BigInteger(Long.toUnsignedString(number)) : ofInteger(number, logical);
             }
             case INT96 -> ofInt96(littleEndian(group.getInt96(field, index)));
-            case BINARY, FIXED_LEN_BYTE_ARRAY -> ofBytes(group.getBinary(field, index), logical);
+            case BINARY ->
+                ofBytes(
+                        group.getBinary(field, index),
+                        logical == null && readsBinaryAsString ? LogicalTypeAnnotation.stringType() : logical);
+            case FIXED_LEN_BYTE_ARRAY -> ofBytes(group.getBinary(field, index), logical);
         };
     }
 

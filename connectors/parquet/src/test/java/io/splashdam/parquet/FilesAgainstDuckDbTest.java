@@ -25,6 +25,7 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -136,6 +137,16 @@ class FilesAgainstDuckDbTest {
             default -> "";
         };
         assertSameRows(format, "read_%s('%s/**', hive_partitioning=true%s)".formatted(type, directory, options));
+    }
+
+    @Test
+    void textsWithoutAnAnnotation() throws Exception {
+        DuckDb.execute("COPY (SELECT 1 AS id, 2.5 AS amount, encode('Tromsø') AS note, 'north' AS region) TO '"
+                + directory.resolve("a.parquet") + "'");
+
+        assertSameRows(
+                ParquetRows.of("note").withBinaryAsString(),
+                "read_parquet('" + directory + "/*', binary_as_string=true)");
     }
 
     private String pick(String... choices) {

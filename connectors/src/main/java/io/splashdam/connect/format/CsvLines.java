@@ -17,18 +17,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads comma-separated values (RFC 4180). The first record of a file contains the column names. Each other record
- * becomes a JSON object with a string field per column.
+ * Reads comma-separated values (RFC 4180). The header of a file is its first line that has the key, or without a key its
+ * first line. Each later record becomes a JSON object with a string field per column.
  *
  * <ul>
- *   <li>A record ends with LF, CR LF or a single CR, also mixed in one file. Blank lines are skipped.
+ *   <li>A record ends with LF, CR LF or a single CR, also mixed in one file. Blank lines and empty rows are skipped.
+ *   <li>If the header has a space after each separator, the spaces around all fields are removed.
  *   <li>A quoted field may contain separators, line ends, and doubled quotes.
  *   <li>An empty field is null, and {@code ""} is an empty text, as in PostgreSQL and DuckDB. Both give an empty key.
  *   <li>Column names are made unique: the second column {@code a} becomes {@code a_2}, and a third column without a
  *       name {@code column_3}.
  * </ul>
  *
- * @param separator one ASCII character
+ * @param separator one ASCII character. With a comma, the header of a file may also have semicolons, tabs or {@code |}
  * @param key the column whose text becomes the key; null for no key. Its name may differ in case and separators. Without
  *     quotes, {@code 17.0} gives the key {@code 17}
  * @param skippedLines see {@link #withSkippedLines}
@@ -51,6 +52,8 @@ public record CsvLines(
         boolean escapesFormulas)
         implements RecordFormat {
     private static final JsonStringEncoder JSON = JsonStringEncoder.getInstance();
+    private static final String CHECK_SEPARATOR =
+            "check csv.separator" + PipelineRemedies.inJava("the separator of CsvLines");
 
     /** Throws an {@code IllegalArgumentException} if a setting is invalid. */
     public CsvLines {
@@ -81,7 +84,7 @@ public record CsvLines(
         this(separator, key, 0, List.of(), List.of(), false, null, List.of(), true);
     }
 
-    /** Returns the format with a comma as separator. */
+    /** Returns the format in which the header of each file decides the separator. */
     public static CsvLines of(@Nullable String key) {
         return new CsvLines(',', key);
     }
@@ -218,13 +221,6 @@ public record CsvLines(
     @Override
     public List<String> columns(byte[] header) throws BadFormat {
         String text = StrictText.decodeUtf8(header, BadFormat::new);
-        if (text.equals("sep=" + separator)) {
-            // Spreadsheets use this line to set the separator and don't display it.
-            return List.of();
-        }
-        if (text.matches("sep=.")) {
-            throw new BadFormat("declares the separator '" + text.charAt(4) + "', not '" + separator + "'");
-        }
         List<String> found =
                 fields(text, new BitSet()).stream().map(CsvLines::orEmpty).toList();
         return found.stream().allMatch(String::isBlank) ? List.of() : prepare(unique(found));
@@ -258,7 +254,7 @@ public record CsvLines(
 
     @Override
     public @Nullable Parsed parse(byte[] record, List<String> columns) throws BadFormat {
-        if (record.length == 0) {
+        if (isEmptyRow(record)) {
             return null;
         }
         CsvColumns prepared = columns instanceof CsvColumns known ? known : prepare(columns);
@@ -266,11 +262,23 @@ public record CsvLines(
         return plain != null ? plain : parseAny(record, prepared);
     }
 
+    private boolean isEmptyRow(byte[] record) {
+        for (byte b : record) {
+            if (b != separator && b != ' ' && b != '\t') {
+                return false;
+            }
+        }
+        return true;
+    }
+
     Parsed parseAny(byte[] record, CsvColumns columns) throws BadFormat {
+        if (key != null && columns.keyColumn() < 0) {
+            throw missingKey(columns);
+        }
         BitSet quoted = new BitSet();
         List<@Nullable String> fields = fields(StrictText.decodeUtf8(record, BadFormat::new), quoted);
         if (fields.size() > columns.size() || (fields.size() < columns.size() && !hasNullPadding)) {
-            throw wrongCount(fields.size(), columns.size());
+            throw wrongCount(fields, columns);
         }
         while (fields.size() < columns.size()) {
             fields.add(null);
@@ -283,27 +291,46 @@ public record CsvLines(
         return new Parsed(keyOf(fields, quoted, columns), json(fields, columns));
     }
 
-    private BadFormat wrongCount(int fields, int columns) {
-        String ofSeparator = columns == 1 ? "check csv.separator" : "quote fields that contain the separator";
-        String remedy = fields < columns
-                ? "to fill short rows with nulls, set csv.null.padding=true"
-                        + PipelineRemedies.inJava("withNullPadding")
-                : ofSeparator + ", or set csv.skip if the file begins with a title"
-                        + PipelineRemedies.inJava("withSkippedLines");
-        return new BadFormat("has " + fields + " fields, but "
-                + (names.isEmpty() ? "the header names " : "csv.names has ") + columns + "; " + remedy);
+    private BadFormat missingKey(List<String> columns) {
+        String remedy = hasOtherSeparator(columns)
+                ? CHECK_SEPARATOR
+                : "correct the key, or set csv.names if there is no header, or csv.skip if a table precedes it"
+                        + PipelineRemedies.inJava("withNames, withSkippedLines");
+        return new BadFormat("the header has no column " + key + ", which is configured as the key; it has "
+                + String.join(", ", columns) + "; " + remedy);
     }
 
-    private byte @Nullable [] keyOf(List<@Nullable String> fields, BitSet quoted, CsvColumns columns) throws BadFormat {
+    private BadFormat wrongCount(List<@Nullable String> fields, List<String> columns) {
+        boolean isShort = fields.size() < columns.size();
+        boolean isOfSeparator = hasOtherSeparator(columns) || (names.size() > 1 && hasOtherSeparator(fields));
+        String remedy;
+        if (isOfSeparator) {
+            remedy = CHECK_SEPARATOR;
+        } else if (isShort) {
+            remedy = "to fill short rows with nulls, set csv.null.padding=true"
+                    + PipelineRemedies.inJava("withNullPadding");
+        } else {
+            remedy = "quote fields that contain the separator, or set csv.skip if the file begins with a title"
+                    + PipelineRemedies.inJava("withSkippedLines");
+        }
+        String expected = (names.isEmpty() ? "the header names " : "csv.names has ") + columns.size();
+        return new BadFormat(
+                "has " + fields.size() + " fields, but " + expected + "; " + remedy, false, isShort && !isOfSeparator);
+    }
+
+    /** Returns true if a line has only one field, and another separator would divide it. */
+    private boolean hasOtherSeparator(List<? extends @Nullable String> fields) {
+        return fields.size() == 1
+                && orEmpty(fields.getFirst())
+                        .chars()
+                        .anyMatch(c -> c != separator && CsvColumns.USUAL_SEPARATORS.indexOf(c) >= 0);
+    }
+
+    private byte @Nullable [] keyOf(List<@Nullable String> fields, BitSet quoted, CsvColumns columns) {
         if (key == null) {
             return null;
         }
         int column = columns.keyColumn();
-        if (column < 0) {
-            throw new BadFormat("the header has no column " + key + ", which is configured as the key; it has "
-                    + String.join(", ", columns) + ". Set csv.skip for title lines, or csv.names if there is no header"
-                    + PipelineRemedies.inJava("withSkippedLines, withNames"));
-        }
         String text = orEmpty(fields.get(column));
         boolean isText = quoted.get(column) && !columns.hasNumbers(column);
         return (isText ? text : Keys.ofUnquoted(text)).getBytes(StandardCharsets.UTF_8);

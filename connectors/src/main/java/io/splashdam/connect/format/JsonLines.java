@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads lines that each contain a JSON object. The value of a record is the unchanged line; blank lines are skipped.
- * Two usual deviations are accepted, and are removed from the value:
+ * These usual deviations are accepted, and are removed from the value:
  *
  * <ul>
  *   <li>The objects may be the elements of an array, and may be indented. An object with several lines loses its whitespace.
+ *   <li>The objects of a file may follow each other without line ends.
  *   <li>{@code NaN}, {@code Infinity} and {@code -Infinity} may lack their quotes, as in the JSON of DuckDB and Python.
  * </ul>
  *

@@ -7,8 +7,14 @@ import org.jspecify.annotations.Nullable;
  * {@code io.splashdam:splashdam-parquet}.
  *
  * @param key the column whose text becomes the key; null for no key
+ * @param readsBinaryAsString see {@link #withBinaryAsString}
  */
-public record ParquetRows(@Nullable String key) implements FileFormat {
+public record ParquetRows(@Nullable String key, boolean readsBinaryAsString) implements FileFormat {
+    /** Creates the format of files that annotate their columns of text. */
+    public ParquetRows(@Nullable String key) {
+        this(key, false);
+    }
+
     /** Returns the format with a column as the key, or without keys if {@code key} is null. */
     public static ParquetRows of(@Nullable String key) {
         return new ParquetRows(key);
@@ -16,6 +22,11 @@ public record ParquetRows(@Nullable String key) implements FileFormat {
 
     @Override
     public ParquetRows withKey(@Nullable String column) {
-        return new ParquetRows(column);
+        return new ParquetRows(column, readsBinaryAsString);
+    }
+
+    /** Returns a copy that reads binary columns without an annotation as UTF-8. Impala and old versions of Hive write texts so. */
+    public ParquetRows withBinaryAsString() {
+        return new ParquetRows(key, true);
     }
 }

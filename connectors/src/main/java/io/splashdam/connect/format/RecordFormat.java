@@ -58,6 +58,7 @@ public non-sealed interface RecordFormat extends FileFormat {
         private static final long serialVersionUID = 1L;
 
         private final boolean isUnterminated;
+        private final boolean lacksEnd;
 
         /** Creates the exception. */
         public BadFormat(String reason) {
@@ -65,8 +66,18 @@ public non-sealed interface RecordFormat extends FileFormat {
         }
 
         BadFormat(String reason, boolean isUnterminated) {
+            this(reason, isUnterminated, isUnterminated);
+        }
+
+        BadFormat(String reason, boolean isUnterminated, boolean lacksEnd) {
             super(reason);
             this.isUnterminated = isUnterminated;
+            this.lacksEnd = lacksEnd;
+        }
+
+        /** Returns true if more text could complete the record, as in a file that is cut off. */
+        public boolean lacksEnd() {
+            return lacksEnd;
         }
 
         /** Returns true if a quote is not closed, so that the lines after the first one belong to other records. */

@@ -66,7 +66,7 @@ class ForeignFilesTest extends DataFilesFixture {
 
     @Test
     void namesWithAnUnderscoreAreIgnoredUnlessTheGlobNamesThem() throws IOException {
-        for (String name : List.of("a", "_day=1/b", "_temporary/0/c", "_delta_log/d", "_committed_7", ".staging/e")) {
+        for (String name : List.of("a", "_day=1/b", "_temporary/0/c", "_logs/d", "_committed_7", ".staging/e")) {
             write(name, name + "\n");
         }
 

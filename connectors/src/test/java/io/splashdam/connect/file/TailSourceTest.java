@@ -216,7 +216,7 @@ class TailSourceTest {
         assertThat(out.rejected)
                 .singleElement()
                 .asString()
-                .startsWith(file() + " line 2: has 300001 bytes, more than max.record.bytes=1000 [xxx");
+                .startsWith(file() + " line 2: has more than max.record.bytes=1000 [xxx");
     }
 
     @Test
@@ -248,7 +248,7 @@ class TailSourceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"id,größe", "id,\"name\"x", "sep=;"})
+    @ValueSource(strings = {"id,größe", "id,\"name\"x", "sep=\""})
     void theLinesAfterAnUnreadableHeaderAreRejectedUntilTheNextFile(String header) throws IOException {
         Files.writeString(file(), header + "\n1,Ann\n\n", StandardCharsets.ISO_8859_1);
         readTable();

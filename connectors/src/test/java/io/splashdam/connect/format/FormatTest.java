@@ -32,7 +32,8 @@ class FormatTest {
     void aRecordOfCsvBecomesAnObjectOfTexts() throws Exception {
         assertThat(csv("7,Ann,hi")).isEqualTo("7 {\"id\":\"7\",\"name\":\"Ann\",\"note\":\"hi\"}");
         assertThat(csv("7,\"\",")).isEqualTo("7 {\"id\":\"7\",\"name\":\"\",\"note\":null}");
-        assertThat(csv(",,")).isEqualTo(" {\"id\":null,\"name\":null,\"note\":null}");
+        assertThat(csv(",,x")).isEqualTo(" {\"id\":null,\"name\":null,\"note\":\"x\"}");
+        assertThat(csv(", ,")).isEqualTo("nothing");
         assertThat(csv("7,\"a,\"\"b\"\"\nc\",5\" disk"))
                 .isEqualTo("7 {\"id\":\"7\",\"name\":\"a,\\\"b\\\"\\nc\",\"note\":\"5\\\" disk\"}");
         assertThat(csv("")).isEqualTo("nothing");
@@ -197,11 +198,5 @@ class FormatTest {
         for (String json : List.of("[".repeat(2000) + "]".repeat(2000), "9".repeat(2000))) {
             assertThatThrownBy(() -> key(json)).isInstanceOf(RecordFormat.BadFormat.class);
         }
-    }
-
-    @Test
-    void anotherSeparatorIsNotTakenForAColumn() throws Exception {
-        assertThatThrownBy(() -> CsvLines.of(null).columns(bytes("sep=;"))).hasMessageContaining("separator ';'");
-        assertThat(new CsvLines(';', null).columns(bytes("sep=;"))).isEmpty();
     }
 }

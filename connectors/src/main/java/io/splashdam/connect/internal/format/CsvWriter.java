@@ -29,7 +29,7 @@ public final class CsvWriter implements RowWriter {
         for (Object value : row) {
             if (value instanceof String given) {
                 String text = escapesFormulas ? Formulas.escape(given) : given;
-                boolean isQuoted = text.isEmpty() || text.chars().anyMatch(c -> c == ',' || c == '"' || c < ' ');
+                boolean isQuoted = text.isBlank() || text.chars().anyMatch(c -> c == ',' || c == '"' || c < ' ');
                 line.append(isQuoted ? '"' + text.replace("\"", "\"\"") + '"' : text);
             }
             line.append(',');

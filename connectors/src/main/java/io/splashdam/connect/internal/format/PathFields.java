@@ -13,6 +13,7 @@ import io.splashdam.connect.internal.parse.Keys;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.serde.FieldNames;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,22 +32,26 @@ public final class PathFields {
 
     private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})+");
 
+    private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,40}(\\.\\d{1,40})?");
+    private static final Pattern TIME = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:.*?)(\\.0+)?");
+
     private final Map<String, String> texts;
     private final FileFormat format;
-    private final @Nullable String key;
+
+    /** The field of the path that gives the key. */
+    private final @Nullable String keyName;
 
     /** Creates the fields of one file of a format. */
     public PathFields(Map<String, String> texts, FileFormat format) {
         String keyField = format.key();
         this.texts = new LinkedHashMap<>(texts);
-        this.key = keyField == null
+        this.keyName = keyField == null
                 ? null
-                : texts.entrySet().stream()
-                        .filter(field -> FieldNames.simplify(field.getKey()).equals(FieldNames.simplify(keyField)))
-                        .map(field -> field.getValue().equals(NULL) ? "" : Keys.ofUnquoted(field.getValue()))
+                : texts.keySet().stream()
+                        .filter(name -> FieldNames.simplify(name).equals(FieldNames.simplify(keyField)))
                         .findFirst()
                         .orElse(null);
-        this.format = key == null ? format : format.withKey(null);
+        this.format = keyName == null ? format : format.withKey(null);
     }
 
     /** Returns the decoded text of each field in the names of folders. Of two folders with the same field, the inner one counts. */
@@ -84,23 +89,33 @@ public final class PathFields {
         String object = new String(record.value(), UTF_8).strip();
         StringBuilder json = new StringBuilder(object).deleteCharAt(object.length() - 1);
         String comma = object.substring(1).stripLeading().equals("}") ? "" : ",";
-        for (var field : missingIn(object).entrySet()) {
+        Map<String, String> own = ownIn(object);
+        for (var field : texts.entrySet()) {
+            if (own.containsKey(field.getKey())) {
+                continue;
+            }
             json.append(comma).append(quoted(field.getKey())).append(':');
             json.append(field.getValue().equals(NULL) ? "null" : quoted(field.getValue()));
             comma = ",";
         }
+        // The row spells the key as other files do, while its folder may have leading zeros.
+        String key = keyName == null ? null : own.getOrDefault(keyName, texts.getOrDefault(keyName, NULL));
         return new Parsed(
-                key == null ? record.key() : key.getBytes(UTF_8),
+                key == null ? record.key() : (key.equals(NULL) ? "" : Keys.ofUnquoted(key)).getBytes(UTF_8),
                 json.append('}').toString().getBytes(UTF_8));
     }
 
-    private Map<String, String> missingIn(String object) throws BadFormat {
-        Map<String, String> missing = new LinkedHashMap<>(texts);
+    /** Returns the texts of the fields that the record has too. */
+    private Map<String, String> ownIn(String object) throws BadFormat {
+        Map<String, String> own = new LinkedHashMap<>();
         try (JsonParser parser = JsonTokens.parserOf(object)) {
             parser.nextToken();
             while (parser.nextValue() != JsonToken.END_OBJECT) {
-                String text = missing.remove(parser.currentName());
-                if (text != null && !text.equals(parser.hasToken(JsonToken.VALUE_NULL) ? NULL : parser.getText())) {
+                String text = texts.get(parser.currentName());
+                if (text != null) {
+                    own.put(parser.currentName(), parser.hasToken(JsonToken.VALUE_NULL) ? NULL : parser.getText());
+                }
+                if (text != null && !valueOf(text).equals(valueOf(own.getOrDefault(parser.currentName(), NULL)))) {
                     throw new BadFormat(
                             "has " + parser.currentName() + "=" + parser.getText() + ", but its path gives " + text
                                     + "; set hive.partitioning=false, or another filename.field"
@@ -108,10 +123,22 @@ public final class PathFields {
                 }
                 parser.skipChildren();
             }
-            return missing;
+            return own;
         } catch (IOException e) {
             throw new BadFormat("exceeds a limit of the JSON parser: " + e.getMessage());
         }
+    }
+
+    /** Returns equal objects for {@code 03} and {@code 3}, for {@code True} and {@code true}, and for the forms of a time. */
+    private static Object valueOf(String text) {
+        if (NUMBER.matcher(text).matches()) {
+            return new BigDecimal(text).stripTrailingZeros();
+        }
+        if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
+            return Boolean.valueOf(text);
+        }
+        Matcher time = TIME.matcher(text);
+        return time.matches() ? time.group(1) + 'T' + time.group(2) : text;
     }
 
     private static String quoted(String text) {

@@ -23,7 +23,7 @@ public interface RowInput {
          * @param skippedRows the number of rows before the first one that is returned
          * @throws Damaged if the file is not a complete Parquet file
          */
-        RowInput open(FileChannel file, long skippedRows) throws IOException;
+        RowInput open(FileChannel file, long skippedRows, boolean readsBinaryAsString) throws IOException;
     }
 
     /** Thrown if the content of a file cannot be read. The message is the reason, in one line. */

@@ -119,21 +119,20 @@ public record TextEncoding(@Nullable Charset charset, int markBytes, boolean end
         // Most records are short: convert no more than needed.
         for (long window = FIRST_WINDOW_UNITS; ; window *= 8) {
             int count = (int) Math.min(window, available);
-            byte[] units = units(bytes, from, from + count * unitBytes());
-            if (endsLinesWithCr) {
-                replaceCr(units);
-            }
-            int end = format.end(units, 0, count);
+            int end = format.end(asAscii(bytes, from, from + count * unitBytes()), 0, count);
             if (end >= 0 || count == available) {
                 return end < 0 ? -1 : from + end * unitBytes();
             }
         }
     }
 
-    private static void replaceCr(byte[] units) {
-        for (int i = 0; i < units.length; i++) {
+    /** Returns a byte for each complete code unit, in which ASCII is unchanged and lines end with a line feed. */
+    public byte[] asAscii(byte[] bytes, int from, int to) {
+        byte[] units = units(bytes, from, to);
+        for (int i = 0; endsLinesWithCr && i < units.length; i++) {
             units[i] = units[i] == '\r' ? (byte) '\n' : units[i];
         }
+        return units;
     }
 
     /** Returns the end of a record without its line end. */

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * ASCII that JSON need not escape ("Connectors" in docs/internals/performance-notes.md). Immutable.
  */
 public final class CsvColumns extends AbstractList<String> {
+    /** A header chooses among these separators, unless another one than the first is declared. */
+    public static final String USUAL_SEPARATORS = ",;\t|";
+
     private static final byte[] NULL = "null".getBytes(UTF_8);
 
     /** Says for each byte whether it is ASCII that JSON need not escape. */

@@ -1,6 +1,13 @@
 package io.splashdam.connect.internal.parse;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.async.ByteArrayFeeder;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Finds the ends of the objects of a JSON array without parsing them. It needs no state, so reading can continue after any
@@ -11,9 +18,18 @@ import java.nio.charset.StandardCharsets;
  * </pre>
  */
 public final class JsonElements {
+    private static final String BEFORE_OBJECT = " \t,[";
+
+    /** The characters of numbers, {@code null}, {@code true} and {@code false}, and those between them. */
+    private static final String IN_SCALARS = "0123456789+-.E \tnulltruefalse";
+
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .build();
+
     private JsonElements() {}
 
-    /** Returns true for the usual line of JSON, which is one record whatever it contains. It is false for UTF-16 and UTF-32. */
+    /** Returns true for the usual line of JSON, which is taken as one record without counting its braces. It is false for UTF-16 and UTF-32. */
     public static boolean isPlainLine(byte[] bytes, int from, int to) {
         return to - from > 1
                 && bytes[from] == '{'
@@ -24,17 +40,76 @@ public final class JsonElements {
 
     /** Implements {@code RecordFormat.end}. */
     public static int end(byte[] bytes, int from, int to) {
-        int start = isPlainLine(bytes, from, to) ? to : skip(" \t,[", bytes, from, to);
+        return isPlainLine(bytes, from, to) ? LineEnds.next(bytes, from, to) : endOfFirst(bytes, from, to);
+    }
+
+    /** Does the same, but also ends a plain line before its second object. */
+    public static int endOfFirst(byte[] bytes, int from, int to) {
+        int start = skip(BEFORE_OBJECT, bytes, from, to);
         if (start == to || bytes[start] != '{') {
-            return LineEnds.next(bytes, from, to);
+            return endOfScalars(bytes, from, start, to);
         }
-        int end = objectEnd(bytes, start, to);
+        boolean isPlain = isPlainLine(bytes, from, to);
+        int end = new JsonObjectEnd(!isPlain).in(bytes, start, to);
         if (end < 0) {
             return -1;
         }
-        int comma = skip(" \t", bytes, end, to);
-        int next = comma < to && bytes[comma] == ',' ? skip(" \t\r", bytes, comma + 1, to) : to;
-        return next < to && bytes[next] != '\n' ? comma : LineEnds.next(bytes, end, to);
+        int gap = skip(" \t", bytes, end, to);
+        int next = gap < to && bytes[gap] == ',' ? skip(" \t\r", bytes, gap + 1, to) : gap;
+        boolean hasNext = next < to && (bytes[next] == '{' || (!isPlain && next > gap && bytes[next] != '\n'));
+        return hasNext ? gap : LineEnds.next(bytes, end, to);
+    }
+
+    /** Ends elements such as {@code null} before the next object of their array, and anything else with its line. */
+    private static int endOfScalars(byte[] bytes, int from, int start, int to) {
+        boolean isInArray = skip(" \t", bytes, from, to) < start;
+        boolean isInString = false;
+        for (int at = start; isInArray && at < to && bytes[at] != '\n'; at++) {
+            byte b = bytes[at];
+            if (b == '"') {
+                isInString = !isInString;
+            } else if (isInString) {
+                at += b == '\\' ? 1 : 0;
+            } else if (b == ',') {
+                int next = skip(" \t", bytes, at + 1, to);
+                if (next < to && bytes[next] == '{') {
+                    return at;
+                }
+            } else {
+                isInArray = IN_SCALARS.indexOf(b) >= 0;
+            }
+        }
+        return LineEnds.next(bytes, from, to);
+    }
+
+    /** Returns true if a record has an object after its bracket or comma. */
+    public static boolean beginsObject(byte[] record) {
+        int start = skip(BEFORE_OBJECT, record, 0, record.length);
+        return start < record.length && record[start] == '{';
+    }
+
+    /** Returns true if the beginning of such a record has no error. Characters beyond ASCII may have any encoding. */
+    public static boolean isValidSoFar(byte[] beginning) {
+        byte[] ascii =
+                Arrays.copyOfRange(beginning, skip(BEFORE_OBJECT, beginning, 0, beginning.length), beginning.length);
+        for (int i = 0; i < ascii.length; i++) {
+            ascii[i] = ascii[i] < 0 ? (byte) '?' : ascii[i];
+        }
+        try (JsonParser parser = JSON.createNonBlockingByteArrayParser()) {
+            ((ByteArrayFeeder) parser.getNonBlockingInputFeeder()).feedInput(ascii, 0, ascii.length);
+            while (parser.nextToken() != JsonToken.NOT_AVAILABLE
+                    && !parser.getParsingContext().inRoot()) {
+                // The parser checks each token.
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns true if further elements of its array seem to follow the first one of a record. */
+    public static boolean hasSeveralElements(byte[] record) {
+        return beginsObject(record) && record[0] != '{' && visible(record).contains("},{");
     }
 
     /** Returns true if the first bytes of a file begin an array of objects. */
@@ -55,28 +130,7 @@ public final class JsonElements {
 
     /** Returns true if a record ends before its object does. */
     public static boolean isUnclosed(byte[] record) {
-        return objectEnd(record, 0, record.length) < 0;
-    }
-
-    /** Returns the index after the closing brace, or that of a line feed within a string, or -1. */
-    private static int objectEnd(byte[] bytes, int from, int to) {
-        int depth = 0;
-        boolean isInString = false;
-        boolean isEscaped = false;
-        for (int at = from; at < to; at++) {
-            byte b = bytes[at];
-            if (isInString && b == '\n') {
-                return at;
-            }
-            if (!isInString && b == '{') {
-                depth++;
-            } else if (!isInString && b == '}' && --depth == 0) {
-                return at + 1;
-            }
-            isInString ^= b == '"' && !isEscaped;
-            isEscaped = b == '\\' && !isEscaped;
-        }
-        return -1;
+        return new JsonObjectEnd(true).in(record, 0, record.length) < 0;
     }
 
     private static int skip(String characters, byte[] bytes, int from, int to) {

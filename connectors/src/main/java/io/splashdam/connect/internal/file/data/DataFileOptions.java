@@ -91,7 +91,7 @@ public record DataFileOptions(
      * @param latest the greatest path that has been read, and that will not be read again
      */
     void expectInOrder(String name, String latest) throws IOException {
-        if (!isMirror && !isInOrderOfArrival && name.compareTo(latest) < 0) {
+        if (!isMirror && !isInOrderOfArrival && PathOrder.compare(name, latest) < 0) {
             throw new EditedInputException(
                     name + " has arrived after " + latest + ", although its path comes first, so it would"
                             + " replace newer rows. Remove it, or rename it if its rows are the newest. If the file that arrives last"
@@ -116,7 +116,7 @@ public record DataFileOptions(
     boolean bringsRowsBack(String earlierName, String name, String latest) {
         return isInOrderOfArrival
                 ? !latest.isEmpty() && !isInFolder(location.parse(name))
-                : earlierName.compareTo(latest) < 0 && name.compareTo(latest) > 0;
+                : PathOrder.compare(earlierName, latest) < 0 && PathOrder.compare(name, latest) > 0;
     }
 
     /** Returns how long a service waits for a writer that seems to have paused. */

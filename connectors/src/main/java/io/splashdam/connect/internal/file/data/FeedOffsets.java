@@ -218,7 +218,7 @@ final class FeedOffsets {
     }
 
     void onRowsOf(String name) {
-        set(LAST_PATH, name.compareTo(lastPath()) > 0 ? name : lastPath());
+        set(LAST_PATH, PathOrder.greater(name, lastPath()));
     }
 
     private void set(String key, @Nullable String value) {

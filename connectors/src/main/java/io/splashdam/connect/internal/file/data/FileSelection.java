@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Finds the paths that the path and the glob of {@link DataFileOptions} select. Immutable. */
+/** Finds the paths that the path and the glob of {@link DataFileOptions} select. Owned by one thread. */
 public final class FileSelection {
     /** Spark and Hadoop write their files into a folder with this name, and delete it when the job has ended. */
     private static final String JOB_FOLDER = "_temporary";
@@ -33,10 +33,12 @@ public final class FileSelection {
     private final PathMatcher matcher;
     private final int maxDepth;
     private final boolean selectsUnderscores;
+    private final LakeTables lakeTables;
 
     public FileSelection(DataFileOptions files) {
         String glob = Objects.requireNonNullElse(files.glob(), "*");
         this.files = files;
+        this.lakeTables = new LakeTables(files.location());
         this.matcher = matcher(glob, files.path().getFileSystem());
         this.selectsUnderscores = glob.startsWith("_") || glob.contains("/_");
         this.maxDepth = glob.contains("**") ? Location.ANY_DEPTH : glob.split("/", -1).length;
@@ -96,23 +98,32 @@ public final class FileSelection {
         if (files.glob() == null && !start.isFolder()) {
             return new Found(List.of(start), List.of());
         }
-        Found found = new Found(new ArrayList<>(), new ArrayList<>());
-        for (Location entry : list(start)) {
-            if (entry.name().equals(JOB_FOLDER) && entry.isFolder()) {
-                found.jobFolders().add(entry);
-            } else if (!isIgnored(entry) && matches(Objects.requireNonNull(entry.relativeTo(start)))) {
-                found.paths().add(entry);
-            }
-        }
-        return found;
-    }
-
-    private List<Location> list(Location start) throws IOException {
         try {
-            return start.list(maxDepth, folder -> !folder.name().equals(JOB_FOLDER) && !isIgnored(folder));
+            return findBelow(start);
         } catch (AccessDeniedException e) {
             throw new TextFile.Unreadable(e);
         }
+    }
+
+    private Found findBelow(Location start) throws IOException {
+        List<Location> entries = new ArrayList<>(start.list(maxDepth, this::isEntered));
+        boolean hasLinks =
+                maxDepth == Location.ANY_DEPTH && entries.addAll(LinkedFolders.behind(entries, this::isEntered));
+        List<Location> paths = new ArrayList<>();
+        List<Location> jobFolders = new ArrayList<>();
+        for (Location entry : entries) {
+            if (entry.name().equals(JOB_FOLDER) && entry.isFolder()) {
+                jobFolders.add(entry);
+            } else if (!isIgnored(entry) && matches(Objects.requireNonNull(entry.relativeTo(start)))) {
+                paths.add(entry);
+            }
+        }
+        lakeTables.expectNone(entries, paths);
+        return new Found(hasLinks ? LinkedFolders.distinct(paths) : paths, jobFolders);
+    }
+
+    private boolean isEntered(Location folder) {
+        return !folder.name().equals(JOB_FOLDER) && !isIgnored(folder);
     }
 
     private boolean isIgnored(Location entry) {
@@ -129,7 +140,7 @@ public final class FileSelection {
         }
     }
 
-    /** Spark and pyarrow ignore names such as {@code _SUCCESS} and {@code _delta_log}. A partition such as {@code _day=1} has data. */
+    /** Spark and pyarrow ignore names such as {@code _SUCCESS} and {@code _metadata}. A partition such as {@code _day=1} has data. */
     private boolean isMetadata(String name) {
         return name.startsWith("_") && !name.contains("=") && !selectsUnderscores;
     }

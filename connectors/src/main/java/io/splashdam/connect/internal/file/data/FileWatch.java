@@ -52,7 +52,7 @@ public final class FileWatch {
     public FileListing list(List<Location> others) throws IOException {
         long startMs = files.clock().millis();
         Map<String, Look> found = new HashMap<>();
-        SortedMap<String, DataFile> byName = new TreeMap<>();
+        SortedMap<String, DataFile> byName = new TreeMap<>(PathOrder::compare);
         // All names are listed first, so that a file which is renamed meanwhile is not found under both names.
         FileSelection.Found selected = selection.find();
         List<Location> paths = new ArrayList<>(selected.paths());

@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.file.data;
 
 import io.splashdam.broker.storage.Location;
 import io.splashdam.connect.format.JsonLines;
+import io.splashdam.connect.format.ParquetRows;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.format.RecordFormat.Parsed;
 import io.splashdam.connect.internal.file.data.FilePosition.Content;
@@ -78,7 +79,8 @@ public final class ParquetFile implements AutoCloseable {
      */
     long read(SourceOutput output, String sourcePartition, long maxBytes) throws IOException {
         if (input == null) {
-            input = factory().open(channel, row - 1);
+            input = factory()
+                    .open(channel, row - 1, fields.format() instanceof ParquetRows rows && rows.readsBinaryAsString());
         }
         long bytes = 0;
         while (bytes < maxBytes && !isAtEnd) {

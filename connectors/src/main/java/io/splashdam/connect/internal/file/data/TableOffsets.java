@@ -46,7 +46,7 @@ public final class TableOffsets {
 
     private final DataFileOptions files;
     private final String complete;
-    private final SortedMap<String, FilePosition> positions = new TreeMap<>();
+    private final SortedMap<String, FilePosition> positions = new TreeMap<>(PathOrder::compare);
     private final Map<String, String> committed;
     private final WriterId writer;
     private final ForeignOffsets foreign;
@@ -89,7 +89,7 @@ public final class TableOffsets {
 
     /** Returns the positions at the ends of the listed files. Reads the files whose stamps do not prove that they are unchanged. */
     SortedMap<String, FilePosition> measure(FileListing listing) throws IOException {
-        SortedMap<String, FilePosition> present = new TreeMap<>();
+        SortedMap<String, FilePosition> present = new TreeMap<>(PathOrder::compare);
         for (DataFile file : listing.files()) {
             FilePosition position = positions.get(file.name());
             if (position == null || !position.isUnchanged(file)) {
@@ -241,7 +241,7 @@ public final class TableOffsets {
                 absent.put(read.content(), name);
             }
         });
-        String latest = positions.isEmpty() ? gone : greater(gone, positions.lastKey());
+        String latest = positions.isEmpty() ? gone : PathOrder.greater(gone, positions.lastKey());
         Map<String, String> renamed = new HashMap<>();
         present.forEach((name, position) -> {
             String earlier = positions.containsKey(name) ? null : absent.get(position.content());
@@ -258,11 +258,7 @@ public final class TableOffsets {
                 .filter(read -> !present.containsKey(read.getKey()) && !earlierNames.contains(read.getKey()))
                 .filter(read -> read.getValue().length() > 0)
                 .map(Map.Entry::getKey)
-                .reduce(gone, TableOffsets::greater);
-    }
-
-    private static String greater(String first, String second) {
-        return first.compareTo(second) < 0 ? second : first;
+                .reduce(gone, PathOrder::greater);
     }
 
     /** Called before the first changed row of some files is written. */

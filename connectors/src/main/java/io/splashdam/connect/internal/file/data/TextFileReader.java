@@ -71,6 +71,9 @@ final class TextFileReader implements DataFileReader {
             reader.continueChecksum(checksum);
             reader.markWith(marks);
             reader.add(fields);
+            if (readsLastLine) {
+                reader.assumeSettled();
+            }
             return new TextFileReader(files, file, from, reader, readsLastLine, growing);
         } catch (IOException e) {
             text.close();
@@ -99,7 +102,8 @@ final class TextFileReader implements DataFileReader {
             return checksum;
         }
         byte[] next = characterAt(text, content.length(), encoding);
-        boolean endsElement = files.format() instanceof JsonLines && encoding.isCharacter(next, ',');
+        boolean endsElement = files.format() instanceof JsonLines
+                && (encoding.isCharacter(next, ',') || encoding.isCharacter(next, '{'));
         return next.length == 0 || isLineEnd(next, encoding) || endsElement ? checksum : null;
     }
 
@@ -150,7 +154,7 @@ final class TextFileReader implements DataFileReader {
         }
         boolean isComplete = result == RecordReader.Result.END && isComplete();
         if (isComplete) {
-            result = read(output, Long.MAX_VALUE - reader.position(), true);
+            result = read(output, Long.MAX_VALUE, true);
         }
         if (result == RecordReader.Result.CHANGED) {
             return Result.CHANGED;

@@ -54,12 +54,12 @@ enum Compression {
         };
     }
 
-    /** Thrown at the end of the first file of an intact archive. */
-    static final class SeveralFiles extends ZipException {
+    /** Thrown for an intact archive that is not one file of text. */
+    static final class UnreadableArchive extends ZipException {
         private static final long serialVersionUID = 1L;
 
-        SeveralFiles() {
-            super("has several files, but a zip archive must have exactly one file; unpack it");
+        UnreadableArchive(String reason) {
+            super(reason);
         }
     }
 
@@ -67,11 +67,15 @@ enum Compression {
     private static final class OnlyFile extends ZipInputStream {
         private static final String FILES_OF_MACOS = "__MACOSX/.*|(.*/)?\\.DS_Store";
 
+        /** Matches the names with which the archives of Excel and OpenDocument begin. */
+        private static final String FILES_OF_WORKBOOKS =
+                "\\[Content_Types]\\.xml|(xl|_rels|docProps)/.*(xml|rels)|mimetype";
+
         private boolean isInFile;
         private boolean hasOtherFile;
 
         OnlyFile(InputStream stored) throws IOException {
-            // Names are not used, and any bytes are valid in this charset.
+            // Only names of ASCII are compared, and any bytes are valid in this charset.
             super(stored, ISO_8859_1);
             if (!findFile()) {
                 close();
@@ -85,6 +89,9 @@ enum Compression {
             while (entry != null && (entry.isDirectory() || entry.getName().matches(FILES_OF_MACOS))) {
                 entry = getNextEntry();
             }
+            if (entry != null && entry.getName().matches(FILES_OF_WORKBOOKS)) {
+                throw new UnreadableArchive(Reasons.WORKBOOK);
+            }
             return entry != null;
         }
 
@@ -96,7 +103,8 @@ enum Compression {
                 hasOtherFile = findFile();
             }
             if (hasOtherFile) {
-                throw new SeveralFiles();
+                throw new UnreadableArchive(
+                        "has several files, but a zip archive must have exactly one file; unpack it");
             }
             return count;
         }

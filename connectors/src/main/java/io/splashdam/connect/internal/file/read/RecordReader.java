@@ -46,7 +46,7 @@ public final class RecordReader implements AutoCloseable {
     private final FileBuffer buffer;
 
     /** Programs write semicolons where the comma is the decimal separator, but some English files have them too. */
-    private final boolean hasSemicolons;
+    private boolean hasSemicolons;
 
     private RecordFormat format;
     private @Nullable TextEncoding encoding;
@@ -58,6 +58,7 @@ public final class RecordReader implements AutoCloseable {
     private boolean mayHaveHole;
     private boolean isDamaged;
     private boolean hasPassedRow;
+    private boolean isSettled;
 
     /** The position at which the next record begins. */
     private long position;
@@ -66,8 +67,8 @@ public final class RecordReader implements AutoCloseable {
     private Fingerprint fingerprint;
     private long checksum;
 
-    /** Holds the beginning of a record that is too long, until its end is found. */
-    private byte @Nullable [] tooLong;
+    /** Is set from the beginning of a record that is too long until its end is found. */
+    private @Nullable LongRecord tooLong;
 
     /**
      * Creates a reader that continues at a position.
@@ -125,6 +126,14 @@ public final class RecordReader implements AutoCloseable {
         pathFields = fields;
     }
 
+    /**
+     * Declares that this reader will get to the end of the last line. It can then reject a record as soon as that is too long,
+     * because no later reader rejects it again.
+     */
+    public void assumeSettled() {
+        isSettled = true;
+    }
+
     /** Returns the checksum of the bytes before {@link #position}, as they were when they were read. */
     public long checksum() {
         return checksum;
@@ -172,7 +181,7 @@ public final class RecordReader implements AutoCloseable {
                             sourcePartition,
                             "ends within its compressed data, after line " + (line - 1) + REPLACE)
                     : result;
-        } catch (Compression.SeveralFiles e) {
+        } catch (Compression.UnreadableArchive e) {
             keepFingerprint();
             return damaged(output, sourcePartition, String.valueOf(e.getMessage()));
         } catch (ZipException e) {
@@ -185,14 +194,19 @@ public final class RecordReader implements AutoCloseable {
     private Result read(
             TextEncoding text, SourceOutput output, String sourcePartition, long maxBytes, boolean isComplete)
             throws IOException {
-        long until = position + Math.max(1, maxBytes);
-        while (position < until) {
-            int end = text.end(tooLong == null ? format : LINES, buffer.bytes(), buffer.at(), buffer.filled());
-            if (end >= 0 && (tooLong != null || contentBytes(text, end) <= settings.maxRecordBytes())) {
+        long start = position;
+        while (position - start < Math.max(1, maxBytes)) {
+            if (tooLong != null && passTooLong(tooLong, text, output, sourcePartition, isComplete)) {
+                continue;
+            }
+            int end = tooLong == null ? text.end(format, buffer.bytes(), buffer.at(), buffer.filled()) : -1;
+            if (end >= 0 && contentBytes(text, end) <= settings.maxRecordBytes()) {
                 hand(text, end, output, sourcePartition);
                 continue;
             }
-            if (end >= 0 || buffer.available() >= Math.max(settings.maxRecordBytes(), text.unitBytes())) {
+            if (end >= 0
+                    || (tooLong == null
+                            && buffer.available() >= Math.max(settings.maxRecordBytes(), text.unitBytes()))) {
                 cutTooLong(text, output, sourcePartition);
                 continue;
             }
@@ -290,9 +304,25 @@ public final class RecordReader implements AutoCloseable {
         int length = file.read(ByteBuffer.wrap(start), 0);
         int from = text.markBytes();
         int lines = 0;
+        HeaderSearch.Found found = null;
         columns = givenColumns();
         for (int titles = format.skippedLines(); titles > 0 || columns.isEmpty(); titles--) {
-            int end = text.end(titles > 0 ? LINES : format, start, from, length);
+            if (titles == 0 && format instanceof CsvLines csv) {
+                boolean isWhole = length == max || (isComplete && !file.isIncomplete());
+                var search = new HeaderSearch(csv, text, start, from, length, isWhole);
+                try {
+                    found = search.find();
+                } catch (BadFormat e) {
+                    throw badHeader(lines + text.lines(start, from, search.at()) + 1, String.valueOf(e.getMessage()));
+                }
+                if (found == null) {
+                    return false;
+                }
+                lines += text.lines(start, from, found.at());
+                from = found.at();
+            }
+            RecordFormat dialect = found == null ? format : found.format();
+            int end = text.end(titles > 0 ? LINES : dialect, start, from, length);
             if (end < 0 && length == max) {
                 throw new BadHeader(file.location() + " line " + (lines + 1)
                         + ": there is no header within max.record.bytes=" + max);
@@ -306,10 +336,15 @@ public final class RecordReader implements AutoCloseable {
             }
             int to = end < 0 ? length : end;
             if (titles <= 0) {
-                columns = columns(text, Arrays.copyOfRange(start, from, text.contentEnd(start, from, to)), lines + 1);
+                columns = columns(
+                        dialect, text, Arrays.copyOfRange(start, from, text.contentEnd(start, from, to)), lines + 1);
             }
             lines += text.lines(start, from, to);
             from = to;
+        }
+        if (found != null) {
+            format = found.format();
+            hasSemicolons = found.separator() == ';';
         }
         hasColumns = true;
         if (position < from) {
@@ -357,28 +392,28 @@ public final class RecordReader implements AutoCloseable {
         }
     }
 
-    private List<String> columns(TextEncoding text, byte[] header, int headerLine) throws IOException {
+    private List<String> columns(RecordFormat dialect, TextEncoding text, byte[] header, int headerLine)
+            throws IOException {
         try {
-            return format.columns(text.toUtf8(header));
+            return dialect.columns(text.toUtf8(header));
         } catch (BadFormat e) {
-            throw new BadHeader(file.location() + " line " + headerLine + ", the header: " + e.getMessage()
-                    + "; check charset and csv.separator, or set csv.skip for title lines"
-                    + PipelineRemedies.inJava("withCharset, the separator of CsvLines, withSkippedLines"));
+            throw badHeader(
+                    headerLine,
+                    e.getMessage() + "; check csv.separator, or set csv.skip for title lines"
+                            + PipelineRemedies.inJava("the separator of CsvLines, withSkippedLines"));
         }
+    }
+
+    private BadHeader badHeader(int headerLine, String reason) {
+        return new BadHeader(file.location() + " line " + headerLine + ", the header: " + reason);
     }
 
     private void hand(TextEncoding text, int end, SourceOutput output, String sourcePartition) {
         byte[] bytes = buffer.bytes();
         int at = buffer.at();
-        byte[] beginning = tooLong;
-        if (beginning != null) {
-            long length = buffer.offset() - position + end - at;
-            output.reject(
-                    sourcePartition,
-                    place(),
-                    beginning,
-                    "has " + length + " bytes, more than max.record.bytes=" + settings.maxRecordBytes());
-            tooLong = null;
+        if (tooLong instanceof LongRecord last) {
+            endTooLong(last, end, last.lineEnds() + 1, output, sourcePartition);
+            return;
         } else if (line > 1 && contentBytes(text, end) == 0 && text.contentEnd(bytes, 0, at) == at) {
             // This ends a line that was read when the file had no final line end.
             take(end, 0);
@@ -391,12 +426,16 @@ public final class RecordReader implements AutoCloseable {
                     output.offer(sourcePartition, recordOf(pathFields.addTo(parsed)), this::place);
                 }
             } catch (BadFormat e) {
+                if (beginsToSplitLines(text, end)) {
+                    return;
+                }
                 int lineEnd = e.isUnterminated() ? text.end(LINES, bytes, at, end) : -1;
                 if (lineEnd >= 0 && lineEnd < end) {
                     hand(text, lineEnd, output, sourcePartition);
                     return;
                 }
-                output.reject(sourcePartition, place(), record, String.valueOf(e.getMessage()));
+                boolean endsFile = at + record.length == buffer.filled();
+                output.reject(sourcePartition, place(), record, Reasons.of(e, text, record, endsFile));
             }
         }
 
@@ -407,7 +446,10 @@ public final class RecordReader implements AutoCloseable {
     private int linesUntil(TextEncoding text, int end) {
         byte[] bytes = buffer.bytes();
         int at = buffer.at();
-        if (!format.hasColumns() && !(format instanceof JsonLines && !JsonElements.isPlainLine(bytes, at, end))) {
+        boolean isElement = format instanceof JsonLines
+                ? !JsonElements.isPlainLine(bytes, at, end)
+                : format instanceof JoinedObjects;
+        if (!format.hasColumns() && !isElement) {
             return 1;
         }
         int contentEnd = text.contentEnd(bytes, at, end);
@@ -446,33 +488,70 @@ public final class RecordReader implements AutoCloseable {
         return file.location() + " line " + line;
     }
 
-    /** Rejects a record that is too long. If it has several lines, as after an unclosed quote, only the first is rejected. */
+    /** Changes to the slower search for ends, and returns true, if a line of JSON has a second object before an index. */
+    private boolean beginsToSplitLines(TextEncoding text, int to) {
+        if (!(format instanceof JsonLines json)) {
+            return false;
+        }
+        var joined = new JoinedObjects(json);
+        int first = text.end(joined, buffer.bytes(), buffer.at(), to);
+        boolean isJoined = first != text.end(json, buffer.bytes(), buffer.at(), to);
+        format = isJoined ? joined : json;
+        return isJoined;
+    }
+
+    /** Begins to skip a record that is too long. If it may have taken other lines, as after an unclosed quote, only the first is rejected. */
     private void cutTooLong(TextEncoding text, SourceOutput output, String sourcePartition) {
+        if (beginsToSplitLines(text, buffer.filled())) {
+            return;
+        }
         byte[] bytes = buffer.bytes();
         int at = buffer.at();
+        int max = settings.maxRecordBytes();
+        var record = new LongRecord(
+                Arrays.copyOfRange(bytes, at, at + Math.min(max, SHOWN_BYTES)),
+                settings.format() instanceof JsonLines ? text.asAscii(bytes, at, at + max) : null,
+                max);
         int lineEnd = text.end(LINES, bytes, at, buffer.filled());
-        boolean isLineTooLong = lineEnd < 0 || contentBytes(text, lineEnd) > settings.maxRecordBytes();
-        if (tooLong == null && !isLineTooLong) {
-            byte[] content = Arrays.copyOfRange(bytes, at, text.contentEnd(bytes, at, lineEnd));
-            output.reject(
-                    sourcePartition,
-                    place(),
-                    content,
-                    "begins a record of more than max.record.bytes=" + settings.maxRecordBytes()
-                            + "; is a quote not closed?");
-            take(lineEnd, 1);
-            return;
-        }
-        if (tooLong == null) {
+        if (lineEnd < 0 || contentBytes(text, lineEnd) > max || record.mayHaveLines()) {
             keepFingerprint();
-            tooLong = Arrays.copyOfRange(bytes, at, Math.min(buffer.filled(), at + SHOWN_BYTES));
-        }
-        if (lineEnd > 0) {
-            hand(text, lineEnd, output, sourcePartition);
+            tooLong = record;
             return;
+        }
+        byte[] content = Arrays.copyOfRange(bytes, at, text.contentEnd(bytes, at, lineEnd));
+        output.reject(
+                sourcePartition,
+                place(),
+                content,
+                "begins a record of more than max.record.bytes=" + max + "; is a quote not closed?");
+        take(lineEnd, 1);
+    }
+
+    /** Skips what the buffer has of a record that is too long. Returns true if that record has ended. */
+    private boolean passTooLong(
+            LongRecord record, TextEncoding text, SourceOutput output, String sourcePartition, boolean isComplete) {
+        if (isComplete || isSettled) {
+            reject(record, output, sourcePartition);
         }
         // An incomplete character stays in the buffer.
-        buffer.takeUntil(at + buffer.available() / text.unitBytes() * text.unitBytes());
+        byte[] units = text.asAscii(buffer.bytes(), buffer.at(), buffer.filled());
+        int end = record.endIn(units);
+        if (end < 0) {
+            buffer.takeUntil(buffer.at() + units.length * text.unitBytes());
+        } else {
+            endTooLong(record, buffer.at() + end * text.unitBytes(), record.lineEnds(), output, sourcePartition);
+        }
+        return end >= 0;
+    }
+
+    private void endTooLong(LongRecord record, int end, int lines, SourceOutput output, String sourcePartition) {
+        reject(record, output, sourcePartition);
+        tooLong = null;
+        take(end, lines);
+    }
+
+    private void reject(LongRecord record, SourceOutput output, String sourcePartition) {
+        record.rejectOnce((beginning, reason) -> output.reject(sourcePartition, place(), beginning, reason));
     }
 
     @Override

@@ -34,7 +34,8 @@ public record RecordSettings(RecordFormat format, @Nullable Charset charset, int
             return "json" + describeKey(json.key());
         }
         if (format instanceof ParquetRows parquet) {
-            return "parquet" + describeKey(parquet.key());
+            return "parquet" + describeKey(parquet.key())
+                    + (parquet.readsBinaryAsString() ? ", parquet.binary.as.string=true" : "");
         }
         if (format instanceof TextLines text) {
             return text.isUtf8() ? "utf8" : "text";
