@@ -1,6 +1,7 @@
 package io.splashdam.app.configs;
 
 import io.splashdam.app.configs.ConfigsAdmin.ConfigRow;
+import io.splashdam.broker.config.setting.PropertiesText;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConnectOptions;
 import io.splashdam.shell.ExitCode;
@@ -10,7 +11,6 @@ import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import io.splashdam.shell.TimeoutOption;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -209,8 +209,8 @@ public final class ConfigsCommand implements Callable<Integer> {
 
     private static Properties load(Path file) {
         var loaded = new Properties();
-        try (Reader reader = Files.newBufferedReader(file)) {
-            loaded.load(reader);
+        try {
+            PropertiesText.load(Files.readString(file), loaded);
         } catch (IOException | IllegalArgumentException e) {
             throw CommandFailure.unreadable(file, e, "check --add-config-file");
         }

@@ -1,8 +1,7 @@
 package io.splashdam.shell;
 
+import io.splashdam.broker.config.setting.PropertiesText;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -51,8 +50,8 @@ final class Profiles {
 
     static Profiles read(Path file) {
         var loaded = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            loaded.load(reader);
+        try {
+            PropertiesText.load(Files.readString(file), loaded);
         } catch (NoSuchFileException e) {
             throw CommandFailure.notFound(
                     "no profiles: " + file + " does not exist", "write NAME.bootstrap=HOST:PORT there");

@@ -1,8 +1,7 @@
 package io.splashdam.shell;
 
+import io.splashdam.broker.config.setting.PropertiesText;
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,8 +15,8 @@ public final class PropertiesFile {
     /** Returns a map that may be changed, or throws a {@link CommandFailure} with the remedy. */
     public static Map<String, String> read(Path file, String remedy) {
         var loaded = new Properties();
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            loaded.load(reader);
+        try {
+            PropertiesText.load(Files.readString(file), loaded);
         } catch (IOException | IllegalArgumentException e) {
             throw CommandFailure.unreadable(file, e, remedy);
         }

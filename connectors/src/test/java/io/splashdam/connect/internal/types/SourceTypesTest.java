@@ -63,4 +63,16 @@ class SourceTypesTest {
             assertThat(((LogFiles) SourceTypes.of(settings)).format()).isEqualTo(new CsvLines('\t', null));
         }
     }
+
+    @Test
+    void aFileOfNotepadKeepsItsFirstKeyAndLosesNoBackslash(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("p.properties");
+        Files.writeString(file, "\uFEFFapplication.id=stock\r\nsource.in.path=in\\\\a.csv\r\n");
+        assertThat(PipelineFile.read(file)).isEqualTo(Map.of("application.id", "stock", "source.in.path", "in\\a.csv"));
+
+        for (String path : List.of("out\\totals", "C:\\Data", "C:\\users", "in\\*.csv")) {
+            Files.writeString(file, "# C:\\x\r\nsink.out.directory = " + path + "\r\n");
+            assertThatThrownBy(() -> PipelineFile.read(file)).hasMessageContainingAll("line 2", "backslash");
+        }
+    }
 }

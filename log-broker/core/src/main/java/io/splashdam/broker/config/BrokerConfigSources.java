@@ -4,6 +4,7 @@ import io.splashdam.broker.config.security.SecurityDirectory;
 import io.splashdam.broker.config.setting.ConfigException;
 import io.splashdam.broker.config.setting.ConfigProblems;
 import io.splashdam.broker.config.setting.ConfigProviders;
+import io.splashdam.broker.config.setting.PropertiesText;
 import io.splashdam.broker.config.setting.Settings;
 import io.splashdam.broker.storage.Schemes;
 import java.io.BufferedReader;
@@ -78,7 +79,7 @@ public final class BrokerConfigSources {
         String text = read(path);
         Properties properties = new Properties();
         try {
-            properties.load(new StringReader(text));
+            PropertiesText.load(text, properties);
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigException("--config", path.toString(), "is not a valid properties file: " + e.getMessage());
         }

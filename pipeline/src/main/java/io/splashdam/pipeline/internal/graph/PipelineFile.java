@@ -1,11 +1,10 @@
 package io.splashdam.pipeline.internal.graph;
 
+import io.splashdam.broker.config.setting.PropertiesText;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.MalformedInputException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -96,8 +95,8 @@ public final class PipelineFile {
                 return null;
             }
         };
-        try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            properties.load(reader);
+        try {
+            PropertiesText.load(Files.readString(file), properties);
         } catch (NoSuchFileException e) {
             throw new PipelineException(Reason.NOT_FOUND, "there is no file " + file);
         } catch (MalformedInputException e) {

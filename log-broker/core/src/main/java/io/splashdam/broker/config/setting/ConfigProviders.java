@@ -2,7 +2,6 @@ package io.splashdam.broker.config.setting;
 
 import io.splashdam.broker.failure.FailureText;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -158,7 +157,7 @@ public final class ConfigProviders {
     private static String property(Path file, String key, @Nullable String allowed) {
         var properties = new Properties();
         try {
-            properties.load(new StringReader(read(file, allowed)));
+            PropertiesText.load(read(file, allowed), properties);
         } catch (IOException e) {
             throw unreadable(file, e);
         }
