@@ -61,8 +61,8 @@ public record Api(URI console, Map<String, String> headers) {
 
     /** Sends a request that begins with a method and a path. */
     public Response send(String request, String body) {
-        StringBuilder text = new StringBuilder(
-                request + " HTTP/1.1\r\nContent-Length: " + body.getBytes(StandardCharsets.UTF_8).length + "\r\n");
+        StringBuilder text = new StringBuilder(request + " HTTP/1.1\r\nConnection: close\r\nContent-Length: "
+                + body.getBytes(StandardCharsets.UTF_8).length + "\r\n");
         headers.forEach((name, value) -> text.append(name + ": " + value + "\r\n"));
         try (Socket socket = new Socket(console.getHost(), console.getPort())) {
             socket.getOutputStream().write((text + "\r\n" + body).getBytes(StandardCharsets.UTF_8));

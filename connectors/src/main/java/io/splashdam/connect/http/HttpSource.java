@@ -1,5 +1,6 @@
 package io.splashdam.connect.http;
 
+import io.splashdam.broker.console.Request;
 import io.splashdam.connect.internal.http.source.HttpReceiver;
 import io.splashdam.connect.internal.http.source.KeptHeaders;
 import io.splashdam.connect.internal.http.source.Senders;
@@ -30,17 +31,25 @@ public abstract sealed class HttpSource implements SourceConnector {
         STANDARD
     }
 
+    private static final int LARGEST_BODY_BYTES = 1 << 28;
+
     private final @Nullable String key;
     private final KeptHeaders headers;
     private final @Nullable String token;
     private final @Nullable SignatureCheck signature;
+    private final int maxBodyBytes;
 
     private HttpSource(
-            @Nullable String key, KeptHeaders headers, @Nullable String token, @Nullable SignatureCheck signature) {
+            @Nullable String key,
+            KeptHeaders headers,
+            @Nullable String token,
+            @Nullable SignatureCheck signature,
+            int maxBodyBytes) {
         this.key = key;
         this.headers = headers;
         this.token = token;
         this.signature = signature;
+        this.maxBodyBytes = maxBodyBytes;
     }
 
     /**
@@ -49,12 +58,12 @@ public abstract sealed class HttpSource implements SourceConnector {
      * @param key a field, a path such as {@code repository.id}, or the field of {@linkplain #withHeader a header}
      */
     public static HttpSource of(String key) {
-        return new Receiving(key, KeptHeaders.NONE, null, null);
+        return new Receiving(key, KeptHeaders.NONE, null, null, Request.MAX_BODY_BYTES);
     }
 
     /** Returns a source whose records have no key. They all go to one partition. */
     public static HttpSource withoutKey() {
-        return new Receiving(null, KeptHeaders.NONE, null, null);
+        return new Receiving(null, KeptHeaders.NONE, null, null, Request.MAX_BODY_BYTES);
     }
 
     /**
@@ -65,7 +74,7 @@ public abstract sealed class HttpSource implements SourceConnector {
      * @throws IllegalArgumentException if a name is invalid, another header has this field, or the header is {@code Authorization}
      */
     public HttpSource withHeader(String header, String field) {
-        return new Receiving(key, headers.with(header, field), token, signature);
+        return new Receiving(key, headers.with(header, field), token, signature, maxBodyBytes);
     }
 
     /**
@@ -82,7 +91,7 @@ public abstract sealed class HttpSource implements SourceConnector {
             throw new IllegalArgumentException(
                     "token is empty; expected a long random text, such as the output of openssl rand -hex 16");
         }
-        return new Receiving(key, headers, token.strip(), signature);
+        return new Receiving(key, headers, token.strip(), signature, maxBodyBytes);
     }
 
     /**
@@ -100,7 +109,33 @@ public abstract sealed class HttpSource implements SourceConnector {
             case STRIPE -> SignatureCheck.Scheme.STRIPE;
             case STANDARD -> SignatureCheck.Scheme.STANDARD;
         };
-        return new Receiving(key, headers, token, new SignatureCheck(checked, secret));
+        return new Receiving(key, headers, token, new SignatureCheck(checked, secret), maxBodyBytes);
+    }
+
+    /**
+     * Returns a copy that also accepts signatures with the secret that is being replaced. Call it after {@link #withSignature}.
+     *
+     * @param secret null or blank if no secret is being replaced, as when its environment variable is not set
+     * @throws IllegalArgumentException if the source has no signature, or the secret is malformed
+     */
+    public HttpSource withPreviousSecret(@Nullable String secret) {
+        if (signature == null) {
+            throw new IllegalArgumentException("previous.secret requires signature and secret; set them first");
+        }
+        return new Receiving(key, headers, token, signature.withPrevious(secret), maxBodyBytes);
+    }
+
+    /**
+     * Returns a copy with another limit than 2 MiB for the body of a request. Each record must also fit {@code max.message.bytes}
+     * of the topic.
+     *
+     * @throws IllegalArgumentException unless the limit is between 1 byte and 256 MiB
+     */
+    public HttpSource withMaxBodyBytes(int bytes) {
+        if (bytes < 1 || bytes > LARGEST_BODY_BYTES) {
+            throw new IllegalArgumentException("max.body.bytes=" + bytes + ": expected 1 to " + LARGEST_BODY_BYTES);
+        }
+        return new Receiving(key, headers, token, signature, bytes);
     }
 
     /** Returns the field or path that becomes the key, or null if the records have no keys. */
@@ -138,14 +173,18 @@ public abstract sealed class HttpSource implements SourceConnector {
     /** Keeps the internal interface out of the public API. */
     private static final class Receiving extends HttpSource implements Receiver.Factory {
         Receiving(
-                @Nullable String key, KeptHeaders headers, @Nullable String token, @Nullable SignatureCheck signature) {
-            super(key, headers, token, signature);
+                @Nullable String key,
+                KeptHeaders headers,
+                @Nullable String token,
+                @Nullable SignatureCheck signature,
+                int maxBodyBytes) {
+            super(key, headers, token, signature, maxBodyBytes);
         }
 
         @Override
         public Receiver create(Receiver.Context context) {
             var senders = new Senders(context, super.token, super.signature, InstantSource.system());
-            return new HttpReceiver(context, key(), super.headers, senders);
+            return new HttpReceiver(context, key(), super.headers, senders, super.maxBodyBytes);
         }
 
         @Override

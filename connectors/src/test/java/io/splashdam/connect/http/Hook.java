@@ -86,7 +86,8 @@ public record Hook(int port) {
     /** Sends the lines of a head that Java's client would refuse, and returns the whole response. */
     public String raw(String body, String... head) throws IOException {
         try (var socket = new Socket("127.0.0.1", port)) {
-            String request = String.join("\r\n", head) + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+            String request = String.join("\r\n", head) + "\r\nConnection: close\r\nContent-Length: " + body.length()
+                    + "\r\n\r\n" + body;
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -8,8 +8,12 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -297,6 +301,52 @@ class WebhooksIT {
             assertThat(hook.raw(PUSH, POST, token)).startsWith("HTTP/1.1 401");
             assertThat(hook.raw(PUSH, POST, signature)).startsWith("HTTP/1.1 401");
             assertThat(hook.raw(PUSH, POST, token, signature)).startsWith("HTTP/1.1 200");
+        }
+    }
+
+    @Test
+    void aSourceCanAcceptTheLargestDeliveriesOfGitHub() throws Exception {
+        try (var _ = serve("max.body.bytes=10000000", "topic.config.max.message.bytes=10000000")) {
+            String large = "{\"text\":\"" + "x".repeat(9_000_000) + "\"}";
+
+            assertThat(hook.post(large)).startsWith("200 ");
+            assertThat(hook.post(gzip(large), "Content-Encoding", "gzip")).startsWith("200 ");
+            assertThat(hook.post(large + large)).startsWith("413 ").contains("10000000 bytes", "max.body.bytes");
+            assertThat(Hook.keys(log)).hasSize(2);
+        }
+    }
+
+    @Test
+    void thePreviousSecretIsAcceptedDuringARotation() throws Exception {
+        try (var _ = serve("signature=github", "secret=new", "previous.secret=" + SECRET)) {
+            String signature = ofGitHub(PUSH.getBytes(UTF_8));
+
+            assertThat(hook.post(PUSH, "X-Hub-Signature-256", signature)).startsWith("200 ");
+            assertThat(hook.post("{}", "X-Hub-Signature-256", signature)).startsWith("401 ");
+        }
+    }
+
+    @Test
+    void oneConnectionServesManyRequests() throws Exception {
+        try (var _ = serve("key=id");
+                var socket = new Socket(InetAddress.getLoopbackAddress(), hook.port())) {
+            var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            List<String> statuses = new ArrayList<>();
+            for (String start : List.of(POST, "GET /stores/none/a HTTP/1.1", POST, "GET /health HTTP/1.1")) {
+                String body = "{\"id\":" + statuses.size() + "}";
+                String head = start + "\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n\r\n";
+                socket.getOutputStream().write((head + body).getBytes(UTF_8));
+                statuses.add(in.readLine());
+                long length = 0;
+                for (String line = in.readLine(); line != null && !line.isEmpty(); line = in.readLine()) {
+                    length = line.startsWith("content-length: ") ? Long.parseLong(line.substring(16)) : length;
+                }
+                assertThat(in.skip(length)).isEqualTo(length).isPositive();
+            }
+
+            assertThat(statuses).map(line -> line.substring(9, 12)).containsExactly("200", "404", "200", "200");
+            assertThat(in.read()).isEqualTo(-1);
+            assertThat(Hook.keys(log)).containsExactlyInAnyOrder("0", "2");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.splashdam.connect.internal.types;
 
+import io.splashdam.broker.config.setting.PropertiesText;
+import io.splashdam.broker.console.Request;
 import io.splashdam.broker.storage.Schemes;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.file.LogFiles;
@@ -20,7 +22,6 @@ import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.internal.graph.ConnectorProperties;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,7 +147,7 @@ final class SourceTypes {
             case "utf8" -> new TextLines(true);
             case "json" -> new JsonLines(key);
             case "csv" -> csv;
-            case "parquet" -> new ParquetRows(key);
+            case "parquet" -> new ParquetRows(key, connectorProperties.flag("parquet.binary.as.string"));
             default ->
                 throw new IllegalArgumentException(
                         "format=" + format + ": expected text, utf8, json or csv, or parquet or whole with type=files");
@@ -238,6 +239,9 @@ final class SourceTypes {
         if (signature != null || secret != null) {
             source = source.withSignature(signature(signature), secret);
         }
+        String previous = connectorProperties.optional("previous.secret");
+        source = previous == null ? source : source.withPreviousSecret(previous);
+        source = source.withMaxBodyBytes(connectorProperties.number("max.body.bytes", Request.MAX_BODY_BYTES));
         return token == null ? source : source.withToken(token);
     }
 
@@ -258,9 +262,9 @@ final class SourceTypes {
         if (file == null) {
             return client;
         }
-        try (Reader reader = Files.newBufferedReader(Path.of(file))) {
+        try {
             var properties = new Properties();
-            properties.load(reader);
+            PropertiesText.load(Files.readString(Path.of(file)), properties);
             properties.forEach((key, value) -> client.put((String) key, (String) value));
             return client;
         } catch (IOException e) {

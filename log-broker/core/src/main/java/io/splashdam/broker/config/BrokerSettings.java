@@ -202,7 +202,7 @@ final class BrokerSettings {
             "10s",
             1,
             NO_LIMIT,
-            "The maximum duration of a connection to the console. Afterwards it is closed, even if the"
+            "The maximum duration of a request to the console, and of the wait for the next one. The connection is then closed, even if the"
                     + " response is not complete."));
     static final List<Setting> CONSOLE_REGISTRY = List.of(
             ofRegistry("url", ConfigType.PASSWORD, "The URLs, which are separated by commas and may contain a login"),

@@ -14,6 +14,16 @@ public interface HttpHandler {
     /** Returns the methods besides GET and HEAD that a path accepts. Only the paths of an API or a source have any. */
     List<String> methodsWithBody(String path);
 
+    /** Returns the size of the largest body for a path, which may have a query. */
+    default int maxBodyBytes(String path) {
+        return Request.MAX_BODY_BYTES;
+    }
+
+    /** Returns the response to a request whose body the server has dropped. */
+    default Page refuseBody(String path, int status, String reason) {
+        return error(status, reason);
+    }
+
     /** Returns the response to a request. May block. */
     Page at(Request request);
 

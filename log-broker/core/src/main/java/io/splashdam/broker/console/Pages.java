@@ -57,6 +57,18 @@ public final class Pages implements HttpHandler {
     }
 
     @Override
+    public int maxBodyBytes(String path) {
+        SourceEndpoint source = site.sources().at(path);
+        return source == null ? Request.MAX_BODY_BYTES : source.maxBodyBytes();
+    }
+
+    @Override
+    public Page refuseBody(String path, int status, String reason) {
+        SourceEndpoint source = site.sources().at(path);
+        return source == null ? error(status, reason) : source.refuseBody(status, reason);
+    }
+
+    @Override
     public void accept(Request request, Consumer<Page> respond) {
         if (!request.isOfSource()) {
             respond.accept(at(request));

@@ -13,6 +13,12 @@ public interface SourceEndpoint {
      */
     boolean hasSecret();
 
+    /** Returns the size of the largest body. */
+    int maxBodyBytes();
+
+    /** Returns the response to a request whose body the server has dropped, and logs it. Does not block. */
+    Page refuseBody(int status, String reason);
+
     /**
      * Checks the login of a request, and begins to write its records. May block for the login, but not for the log.
      *

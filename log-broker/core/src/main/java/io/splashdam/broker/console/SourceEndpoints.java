@@ -4,6 +4,7 @@ import io.splashdam.broker.access.HttpGuard;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Passes each request below {@code /sources/} to the source that its path names. Thread-safe. */
 final class SourceEndpoints {
@@ -13,6 +14,16 @@ final class SourceEndpoints {
     Runnable add(SourceEndpoint source) {
         sources.add(source);
         return () -> sources.remove(source);
+    }
+
+    /** Returns the source of a path, which may have a query, or null. */
+    @Nullable
+    SourceEndpoint at(String path) {
+        String withoutQuery = path.split("\\?", 2)[0];
+        return sources.stream()
+                .filter(source -> withoutQuery.equals(Request.SOURCES + source.name()))
+                .findFirst()
+                .orElse(null);
     }
 
     void accept(Request request, HttpGuard guard, Consumer<Page> respond) {

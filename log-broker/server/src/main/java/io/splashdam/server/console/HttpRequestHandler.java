@@ -4,7 +4,6 @@ import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_HEADER_FIEL
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_URI_TOO_LONG;
 
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -33,16 +32,18 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles one HTTP connection: sends one response to one request, then closes the connection. Also closes it when the
- * request timeout has passed. Owned by the connection's event loop.
+ * Handles one HTTP connection, one request at a time. The connection stays open after a request to a source or a store, and is
+ * closed after any other. It is also closed if a request, or the wait for one, exceeds the timeout. Owned by the connection's event loop.
  */
 // Futures are ignored, because Netty reports failures to the pipeline.
 @SuppressWarnings("FutureReturnValueIgnored")
@@ -55,48 +56,76 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
                     + " require-trusted-types-for 'script'";
 
+    /** Matches the paths to which a program sends many requests. */
+    private static final Pattern KEPT_ALIVE = Pattern.compile(Request.SOURCES + "|(/applications/[^/]+)?/stores/");
+
     private final HttpHandler handler;
     private final Function<Request, Workers> threads;
     private final HttpClients.Connection client;
-    private final RequestBody body;
     private final long timeoutMs;
     private @Nullable HttpRequest withBody;
+    private @Nullable RequestBody body;
     private boolean isOfSource;
     private boolean isComplete;
+    private boolean staysOpen;
+    private boolean isReused;
+    private Runnable cancelJob = () -> {};
+    private @Nullable Future<?> deadline;
 
     HttpRequestHandler(
             HttpHandler handler, Function<Request, Workers> threads, HttpClients.Connection client, long timeoutMs) {
         this.handler = handler;
         this.threads = threads;
         this.client = client;
-        this.body = new RequestBody(client, handler);
         this.timeoutMs = timeoutMs;
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        var deadline = context.executor().schedule(() -> context.close(), timeoutMs, TimeUnit.MILLISECONDS);
-        context.channel().closeFuture().addListener(closed -> deadline.cancel(false));
+        restartTimeout(context);
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        cancelTimeout();
+        cancelJob.run();
+    }
+
+    private void restartTimeout(ChannelHandlerContext context) {
+        cancelTimeout();
+        deadline = context.executor().schedule(() -> context.close(), timeoutMs, TimeUnit.MILLISECONDS);
+    }
+
+    private void cancelTimeout() {
+        if (deadline != null) {
+            deadline.cancel(false);
+        }
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
         if (isComplete) {
+            // A client that does not wait for its response has to repeat its later requests on another connection.
+            staysOpen &= !(part instanceof HttpRequest) && part.decoderResult().isSuccess();
             return;
         }
         if (part.decoderResult().isFailure()) {
             isComplete = true;
             send(context, refusal(part.decoderResult().cause()), false);
         } else if (part instanceof HttpRequest request) {
+            if (isReused) {
+                restartTimeout(context);
+            }
             client.identify(request.headers().get(HttpHeaderNames.AUTHORIZATION));
             isOfSource = request.uri().startsWith(Request.SOURCES);
             if (handler.methodsWithBody(request.uri()).contains(request.method().name())) {
                 withBody = request;
+                body = new RequestBody(client, handler, request.uri());
                 continueIfExpected(context, request);
             } else {
                 onRequest(context, request);
             }
-        } else if (withBody != null && part instanceof HttpContent content) {
+        } else if (withBody != null && body != null && part instanceof HttpContent content) {
             body.add(content.content());
             if (part instanceof LastHttpContent) {
                 onRequest(context, withBody);
@@ -114,9 +143,10 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     private void onRequest(ChannelHandlerContext context, HttpRequest request) {
         isComplete = true;
         boolean isHead = request.method().equals(HttpMethod.HEAD);
-        Page refusal = withBody != null || isHead || request.method().equals(HttpMethod.GET)
-                ? body.refusal()
-                : handler.error(Page.METHOD_NOT_ALLOWED, "This path does not support " + request.method());
+        Page refusal = body == null ? null : body.refusal();
+        if (body == null && !isHead && !request.method().equals(HttpMethod.GET)) {
+            refusal = handler.error(Page.METHOD_NOT_ALLOWED, "This path does not support " + request.method());
+        }
         if (refusal != null) {
             send(context, refusal, false);
             return;
@@ -126,9 +156,11 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             send(context, handler.error(Page.BAD_REQUEST, "The path is invalid; use percent-encoding"), isHead);
             return;
         }
+        staysOpen = HttpUtil.isKeepAlive(request)
+                && KEPT_ALIVE.matcher(uri.getRawPath()).lookingAt();
         InetAddress peer = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
         boolean isTls = context.pipeline().get(SslHandler.class) != null;
-        ByteBuffer content = withBody == null ? null : ByteBuffer.wrap(body.take());
+        ByteBuffer content = body == null ? null : ByteBuffer.wrap(body.take());
         respond(
                 context,
                 new Request(request.method().name(), uri, request.headers()::get, peer, isTls, content),
@@ -148,7 +180,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         Workers workers = threads.apply(request);
         var job = new Workers.Job(client, respond -> create(request, respond), page -> send(context, page, isHead));
         workers.add(job);
-        context.channel().closeFuture().addListener(closed -> workers.cancel(job));
+        cancelJob = () -> workers.cancel(job);
     }
 
     private void create(Request request, Consumer<Page> respond) {
@@ -180,6 +212,7 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
             send(context, handler.error(Page.UNAVAILABLE, "Too many large responses are waiting; try again."), isHead);
             return;
         }
+        staysOpen &= page.status() != HttpGuard.UNAUTHORIZED && page.status() != Page.FORBIDDEN;
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
                 HttpResponseStatus.valueOf(page.status()),
@@ -189,7 +222,10 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
                 .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
                 .set(HttpHeaderNames.CACHE_CONTROL, "no-store")
                 .set("X-Content-Type-Options", "nosniff")
-                .set(HttpHeaderNames.CONNECTION, "close");
+                .set(HttpHeaderNames.CONNECTION, staysOpen ? "keep-alive" : "close");
+        if (staysOpen) {
+            response.headers().set("Keep-Alive", "timeout=" + timeoutMs / 1000);
+        }
         if (page.contentType().startsWith("text/html")) {
             response.headers().set(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY);
         }
@@ -206,7 +242,24 @@ final class HttpRequestHandler extends SimpleChannelInboundHandler<HttpObject> {
         if (page.status() == HttpGuard.UNAUTHORIZED) {
             response.headers().set(HttpHeaderNames.WWW_AUTHENTICATE, HttpGuard.CHALLENGE);
         }
-        context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+        context.writeAndFlush(response).addListener(written -> {
+            if (staysOpen && written.isSuccess()) {
+                awaitNextRequest(context);
+            } else {
+                context.close();
+            }
+        });
+    }
+
+    private void awaitNextRequest(ChannelHandlerContext context) {
+        client.hold(0);
+        withBody = null;
+        body = null;
+        isComplete = false;
+        staysOpen = false;
+        isReused = true;
+        cancelJob = () -> {};
+        restartTimeout(context);
     }
 
     /** Closes the connection after it was reset by the client, or after it sent something other than HTTP. */

@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBufUtil;
 import io.splashdam.broker.access.HttpClients;
 import io.splashdam.broker.console.HttpHandler;
 import io.splashdam.broker.console.Page;
-import io.splashdam.broker.console.Request;
 import java.io.ByteArrayOutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +13,16 @@ final class RequestBody {
 
     private final HttpClients.Connection client;
     private final HttpHandler handler;
+    private final String path;
+    private final int maxBytes;
     private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private @Nullable Page refusal;
 
-    RequestBody(HttpClients.Connection client, HttpHandler handler) {
+    RequestBody(HttpClients.Connection client, HttpHandler handler, String path) {
         this.client = client;
         this.handler = handler;
+        this.path = path;
+        this.maxBytes = handler.maxBodyBytes(path);
     }
 
     /** Adds a part. The rest of a refused body is skipped, because a client that still sends would miss the response. */
@@ -27,13 +30,14 @@ final class RequestBody {
         if (refusal != null) {
             return;
         }
-        if (bytes.size() + part.readableBytes() > Request.MAX_BODY_BYTES) {
-            refusal = handler.error(
+        if (bytes.size() + part.readableBytes() > maxBytes) {
+            refusal = handler.refuseBody(
+                    path,
                     Page.TOO_LARGE,
-                    "The request has more than " + Request.MAX_BODY_BYTES
+                    "The request has more than " + maxBytes
                             + " bytes; send smaller requests, or use the command line.");
         } else if (!client.hold(bytes.size() + part.readableBytes())) {
-            refusal = handler.error(Page.UNAVAILABLE, "Too many large requests are waiting; try again.");
+            refusal = handler.refuseBody(path, Page.UNAVAILABLE, "Too many large requests are waiting; try again.");
         } else {
             bytes.writeBytes(ByteBufUtil.getBytes(part));
             return;

@@ -3,7 +3,7 @@
  * io.splashdam.broker.console.HttpHandler}.
  *
  * <pre>
- *   HTTP ► Console ─► one request, one response, a timeout ─► HttpHandler
+ *   HTTP ► Console ─► one request at a time, and a timeout ─► HttpHandler
  *                     event loop                              worker threads, which may block
  * </pre>
  *

@@ -25,14 +25,14 @@ final class Body {
         this.inflated = inflated;
     }
 
-    static Body of(Request request) throws RefusedRequest {
+    static Body of(Request request, int maxBytes) throws RefusedRequest {
         ByteBuffer buffer = Objects.requireNonNull(request.body()).duplicate();
         byte[] sent = new byte[buffer.remaining()];
         buffer.get(sent);
         String encoding = Objects.requireNonNullElse(request.headers().apply("Content-Encoding"), "");
         return switch (encoding.toLowerCase(Locale.ROOT)) {
             case "", "identity" -> new Body(sent, sent);
-            case "gzip", "x-gzip" -> new Body(sent, inflate(sent));
+            case "gzip", "x-gzip" -> new Body(sent, inflate(sent, maxBytes));
             default ->
                 throw new RefusedRequest(
                         Page.UNSUPPORTED_MEDIA_TYPE,
@@ -40,20 +40,22 @@ final class Body {
         };
     }
 
-    private static byte[] inflate(byte[] compressed) throws RefusedRequest {
+    private static byte[] inflate(byte[] compressed, int maxBytes) throws RefusedRequest {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
-            byte[] inflated = in.readNBytes(Request.MAX_BODY_BYTES + 1);
-            if (inflated.length > Request.MAX_BODY_BYTES) {
-                throw new RefusedRequest(
-                        Page.TOO_LARGE,
-                        "the request has more than " + Request.MAX_BODY_BYTES
-                                + " bytes without its compression; send smaller requests");
+            byte[] inflated = in.readNBytes(maxBytes + 1);
+            if (inflated.length > maxBytes) {
+                throw new RefusedRequest(Page.TOO_LARGE, "without its compression, " + tooLarge(maxBytes));
             }
             return inflated;
         } catch (IOException e) {
             throw new RefusedRequest(
                     Page.BAD_REQUEST, "Content-Encoding is gzip, but the body is incomplete or not gzip");
         }
+    }
+
+    static String tooLarge(int maxBytes) {
+        return "the request has more than " + maxBytes
+                + " bytes; send smaller requests, or raise max.body.bytes of the source";
     }
 
     /** Returns the bytes that a signature may cover. No scheme says whether a sender signs before or after it compresses. */

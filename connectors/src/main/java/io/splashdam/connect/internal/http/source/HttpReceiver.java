@@ -32,14 +32,16 @@ public final class HttpReceiver implements Receiver {
     private final @Nullable String key;
     private final KeptHeaders headers;
     private final Senders senders;
+    private final int maxBodyBytes;
     private final RequestQueue queue;
 
-    public HttpReceiver(Context context, @Nullable String key, KeptHeaders headers, Senders senders) {
+    public HttpReceiver(Context context, @Nullable String key, KeptHeaders headers, Senders senders, int maxBodyBytes) {
         this.context = context;
         this.key = key;
         this.headers = headers;
         this.senders = senders;
-        this.queue = new RequestQueue(context.name(), RequestQueue.MAX_WAIT_MS);
+        this.maxBodyBytes = maxBodyBytes;
+        this.queue = new RequestQueue(context.name(), RequestQueue.MAX_WAIT_MS, maxBodyBytes);
     }
 
     @Override
@@ -59,6 +61,20 @@ public final class HttpReceiver implements Receiver {
     @Override
     public boolean hasSecret() {
         return senders.hasSecret();
+    }
+
+    @Override
+    public int maxBodyBytes() {
+        return maxBodyBytes;
+    }
+
+    @Override
+    public Page refuseBody(int status, String reason) {
+        Page response = status == Page.TOO_LARGE
+                ? Responses.notWritten(status, Body.tooLarge(maxBodyBytes))
+                : Page.error(status, reason);
+        logRefusal(response);
+        return response;
     }
 
     @Override
@@ -88,7 +104,7 @@ public final class HttpReceiver implements Receiver {
             respond.accept(ofSender);
             return;
         }
-        Body body = Body.of(request);
+        Body body = Body.of(request, maxBodyBytes);
         senders.verifySignature(request, body);
         Page immediate = request.method().equals("OPTIONS") ? handshake(request) : unavailability();
         if (immediate != null) {

@@ -1,6 +1,7 @@
 package io.splashdam.connect.internal.http.source;
 
 import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,13 +25,15 @@ final class RequestQueue {
     /** Half of the connections of a port, so that a client gets a response before its connections are closed. */
     static final int MAX_REQUESTS = 128;
 
-    static final long MAX_BYTES = 8 << 20;
+    /** The queue has room for this many of the largest bodies, and at least for those of the default size. */
+    private static final long LARGEST_BODIES = 4;
 
     /** Well below the 30 s after which the server closes a connection. */
     static final long MAX_WAIT_MS = 10_000;
 
     private final String source;
     private final long maxWaitMs;
+    private final long maxBytes;
     private final Deque<PendingRequest> waiting = new ArrayDeque<>();
 
     /** The waiting requests, and those that are being committed. */
@@ -39,16 +42,17 @@ final class RequestQueue {
     private long bytes;
     private boolean isStopped;
 
-    RequestQueue(String source, long maxWaitMs) {
+    RequestQueue(String source, long maxWaitMs, int maxBodyBytes) {
         this.source = source;
         this.maxWaitMs = maxWaitMs;
+        this.maxBytes = LARGEST_BODIES * Math.max(maxBodyBytes, Request.MAX_BODY_BYTES);
     }
 
     /** Lets a request wait for the source, or refuses it at once. */
     synchronized void add(PendingRequest request) {
         if (isStopped) {
             request.respond.accept(stopping());
-        } else if (unanswered.size() >= MAX_REQUESTS || bytes + request.bytes > MAX_BYTES) {
+        } else if (unanswered.size() >= MAX_REQUESTS || bytes + request.bytes > maxBytes) {
             request.respond.accept(Responses.full(source));
         } else {
             waiting.add(request);

@@ -35,7 +35,7 @@ public final class SignatureCheck {
 
     private final Scheme scheme;
     private final String secret;
-    private final SecretKeySpec key;
+    private final List<SecretKeySpec> keys;
 
     /** Specifies how a sender signs its requests. */
     public enum Scheme {
@@ -55,16 +55,27 @@ public final class SignatureCheck {
 
     /** See {@code HttpSource.withSignature}. */
     public SignatureCheck(Scheme scheme, @Nullable String secret) {
+        this(scheme, secret, null);
+    }
+
+    private SignatureCheck(Scheme scheme, @Nullable String secret, @Nullable String previous) {
         if (secret == null || secret.isBlank()) {
             throw new IllegalArgumentException("secret is empty; expected the signing secret of the webhook");
         }
         this.scheme = scheme;
         this.secret = secret.strip();
-        this.key = new SecretKeySpec(
-                scheme == Scheme.STANDARD
-                        ? standardKey(secret.strip())
-                        : secret.strip().getBytes(UTF_8),
-                ALGORITHM);
+        this.keys = previous == null || previous.isBlank()
+                ? List.of(keyOf(scheme, this.secret))
+                : List.of(keyOf(scheme, this.secret), keyOf(scheme, previous.strip()));
+    }
+
+    private static SecretKeySpec keyOf(Scheme scheme, String secret) {
+        return new SecretKeySpec(scheme == Scheme.STANDARD ? standardKey(secret) : secret.getBytes(UTF_8), ALGORITHM);
+    }
+
+    /** Returns a copy that also accepts another secret, unless that is null or blank. */
+    public SignatureCheck withPrevious(@Nullable String previous) {
+        return new SignatureCheck(scheme, secret, previous);
     }
 
     /** Returns the secret as the sender shows it. */
@@ -98,7 +109,7 @@ public final class SignatureCheck {
             case STRIPE -> ofStripe(required(headers, "Stripe-Signature"));
             case STANDARD -> ofStandard(headers, familyOf(headers));
         };
-        if (bodies.stream().noneMatch(body -> isSigned(claim, body))) {
+        if (keys.stream().noneMatch(key -> bodies.stream().anyMatch(body -> isSigned(claim, body, key)))) {
             throw refusal(
                     "the signature is wrong; give the source the secret of this webhook, and let no proxy change the body");
         }
@@ -163,8 +174,8 @@ public final class SignatureCheck {
     }
 
     /** The time of the comparison does not depend on the expected signature. */
-    private boolean isSigned(Claim claim, byte[] body) {
-        byte[] hmac = hmac(claim.prefix(), body);
+    private boolean isSigned(Claim claim, byte[] body, SecretKeySpec key) {
+        byte[] hmac = hmac(claim.prefix(), body, key);
         String expected = scheme == Scheme.STANDARD
                 ? Base64.getEncoder().encodeToString(hmac)
                 : HexFormat.of().formatHex(hmac);
@@ -172,7 +183,7 @@ public final class SignatureCheck {
                 .anyMatch(given -> MessageDigest.isEqual(expected.getBytes(ISO_8859_1), given.getBytes(ISO_8859_1)));
     }
 
-    private byte[] hmac(String prefix, byte[] body) {
+    private static byte[] hmac(String prefix, byte[] body, SecretKeySpec key) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);

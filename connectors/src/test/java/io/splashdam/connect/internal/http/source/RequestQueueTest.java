@@ -21,7 +21,7 @@ class RequestQueueTest {
 
     @Test
     void requestsHoldTheirMemoryUntilTheyAreAnswered() {
-        var queue = new RequestQueue("in", FOREVER_MS);
+        var queue = new RequestQueue("in", FOREVER_MS, 2 << 20);
         var first = add(queue, 3 << 20);
         var second = add(queue, 3 << 20);
         List<PendingRequest> taken = queue.take(1 << 20);
@@ -38,7 +38,7 @@ class RequestQueueTest {
 
     @Test
     void aRequestThatHasTimedOutIsNeverWritten() {
-        var queue = new RequestQueue("in", 1);
+        var queue = new RequestQueue("in", 1, 2 << 20);
 
         Page response = add(queue, 10).join();
 
@@ -49,7 +49,7 @@ class RequestQueueTest {
 
     @Test
     void aStopRefusesTheWaitingRequestsAndWaitsForTheCommit() {
-        var queue = new RequestQueue("in", FOREVER_MS);
+        var queue = new RequestQueue("in", FOREVER_MS, 2 << 20);
         var committed = add(queue, 10);
         PendingRequest taken = queue.take(Long.MAX_VALUE).get(0);
         var waiting = add(queue, 10);
