@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 public final class CsvColumns extends AbstractList<String> {
     private static final String NULL = "null";
     private static final long NULL_WORD = 0x6c6c756eL;
+    /** A header chooses among these separators, unless another one than the first is declared. */
+    public static final String USUAL_SEPARATORS = ",;\t|";
+
+    private static final byte[] NULL = "null".getBytes(UTF_8);
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
