@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,6 +123,24 @@ class UnsortedJoinsIT {
         catchUp(app);
 
         assertThat(rig.lines.values("out")).containsExactly("1");
+    }
+
+    @Test
+    void rowsWithTheTimestampZeroAreNeverLate() throws Exception {
+        var timeless = Consumed.with(Serdes.String(), Serdes.String()).withTimestampExtractor((record, previous) -> 0L);
+        write("prices", "tea 1");
+        write("orders", "tea 2");
+        KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream("orders", Consumed.with(MONTH))
+                        .join(builder.table("prices", timeless), (order, price) -> price)
+                        .to("out"));
+        catchUp(app);
+        write("prices", "tea 3");
+        catchUp(app);
+
+        assertThat(rig.lines.values("out")).containsExactly("1");
+        assertThat(app.droppedRecords()).isEmpty();
     }
 
     @Test

@@ -162,9 +162,9 @@ public final class TableState {
         return slot;
     }
 
-    /** Reports a row that replaces a newer row, or that follows an event which needed it. */
+    /** Reports a row that replaces a newer row, or that follows an event which needed it. The timestamp 0 declares that a row has no time. */
     void reportIfOutOfOrder(int slot, Row in) {
-        if (!joinTimes.hasJoin()) {
+        if (!joinTimes.hasJoin() || in.timestampMs() == 0) {
             return;
         }
         long rowMs = timestampMs(slot, in.timestampMs());
