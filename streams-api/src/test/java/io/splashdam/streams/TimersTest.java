@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -11,11 +12,17 @@ import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Timed;
 import io.splashdam.streams.test.TestRecord;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
@@ -179,6 +186,157 @@ class TimersTest {
         driver.advanceWallClockTime(ofMinutes(20));
 
         assertThat(out.readValuesToList()).containsExactly("null, at 0", "at 0, at 2", "timer at 2");
+    }
+
+    @Test
+    void theWaitingRecordsOfAHotKeyAreStoredOnceEach() {
+        start(input("orders").notFollowedBy(input("payments"), ofMinutes(1_000)));
+        for (int minute = 0; minute < 600; minute++) {
+            pipe("orders", "hot", minute);
+            if (minute == 299) {
+                pipe("payments", "hot", minute);
+            }
+        }
+        pipe("payments", "hot", 309);
+        driver.advanceWallClockTime(ofMinutes(2_000));
+
+        assertThat(out.readValuesToList())
+                .isEqualTo(IntStream.range(310, 600)
+                        .mapToObj(minute -> "at " + minute)
+                        .toList());
+        assertThat(changelogBytes()).isLessThan(600 * 1_000);
+    }
+
+    @Test
+    void largeWaitingRecordsAreStoredOnceEach() {
+        start(input("orders").notFollowedBy(input("payments"), ofMinutes(30)));
+        var orders = driver.createInputTopic("orders", TEXT.serializer(), TEXT.serializer());
+        for (int i = 0; i < 20; i++) {
+            orders.pipeInput("hot", "x".repeat(50_000), NOON);
+        }
+        driver.advanceWallClockTime(ofMinutes(31));
+
+        assertThat(out.readValuesToList()).hasSize(20);
+        assertThat(changelogBytes()).isLessThan(2 * 20 * 50_000);
+    }
+
+    /** Many timers have equal times, and are replaced or cancelled. */
+    @Test
+    void theTimersOfAHotKeyAreStoredOnceEachAndFireInOrder() {
+        Random random = new Random(1);
+        Map<String, Instant> model = new LinkedHashMap<>();
+        start(input("in")
+                .process(
+                        Void.class,
+                        String.class,
+                        (value, key) -> {
+                            String name = "timer " + random.nextInt(500);
+                            Instant time = random.nextInt(5) == 0 ? null : at(1 + random.nextInt(20));
+                            assertThat(key.timer(name)).isEqualTo(model.get(name));
+                            if (time == null) {
+                                key.cancelTimer(name);
+                                model.remove(name);
+                            } else if (!time.equals(model.get(name))) {
+                                key.setTimer(name, time);
+                                model.remove(name);
+                                model.put(name, time);
+                            }
+                        },
+                        (timer, key) -> key.emit(timer),
+                        Timed.as("hot")));
+        for (int i = 0; i < 800; i++) {
+            pipe("in", "key", 0);
+        }
+        driver.advanceWallClockTime(ofMinutes(21));
+
+        assertThat(out.readValuesToList())
+                .isEqualTo(model.entrySet().stream()
+                        .sorted(Map.Entry.comparingByValue())
+                        .map(Map.Entry::getKey)
+                        .toList());
+        assertThat(changelogBytes()).isLessThan(800 * 1_000);
+        assertThat(driver.getKeyValueStore("hot-timers").get("key")).isNull();
+    }
+
+    @Test
+    void recordsCanBeAnsweredAtOnceWhileTheirTimersWait() {
+        start(input("payments")
+                .process(
+                        Void.class,
+                        String.class,
+                        (payment, card) -> {
+                            card.emit("approved " + payment);
+                            card.setTimer("review", card.eventTime());
+                        },
+                        (timer, card) -> card.emit(timer),
+                        Timed.as(null).withRecordsAtOnce().withGrace(ofMinutes(5))));
+        pipe("payments", "ann", 2);
+        pipe("payments", "bob", 1);
+        assertThat(out.readValuesToList()).containsExactly("approved at 2", "approved at 1");
+
+        driver.advanceWallClockTime(ofMinutes(6));
+        assertThat(out.readRecordsToList()).extracting(TestRecord::key).containsExactly("bob", "ann");
+    }
+
+    /** Earlier versions have kept the waiting records of a key in its state, with a timer for the first of them. */
+    @Test
+    void theWaitingRecordsOfAnEarlierVersionAreReportedOrFollowed() {
+        start(input("orders").notFollowedBy(input("payments"), ofMinutes(30), Timed.as("unpaid")));
+        for (String key : List.of("paid", "unpaid")) {
+            pipe("orders", key, 0);
+            ByteBuffer state = ByteBuffer.allocate(8 + 3 * 16).putLong(-1);
+            for (int minute = 0; minute < 3; minute++) {
+                state.putLong(at(minute).toEpochMilli()).putInt(4).put(("at " + minute).getBytes(UTF_8));
+            }
+            driver.getKeyValueStore("unpaid-state").put(key, state.array());
+            driver.getKeyValueStore("unpaid-timers").put(key, listOf(Stream.of("deadline"), at(30)));
+        }
+        pipe("payments", "paid", 1);
+        driver.advanceWallClockTime(ofMinutes(60));
+
+        assertThat(out.readRecordsToList())
+                .extracting(TestRecord::key, TestRecord::value, TestRecord::getRecordTime)
+                .containsExactlyInAnyOrder(
+                        tuple("unpaid", "at 0", at(30)),
+                        tuple("unpaid", "at 1", at(31)),
+                        tuple("unpaid", "at 2", at(32)),
+                        tuple("paid", "at 2", at(32)));
+    }
+
+    @Test
+    void aLongListOfTimersOfAnEarlierVersionFiresInOrder() {
+        start(input("in")
+                .process(
+                        Void.class,
+                        String.class,
+                        (value, key) -> key.setTimer("0", at(1)),
+                        (timer, key) -> key.emit(timer),
+                        Timed.as("many")));
+        List<String> names = IntStream.range(0, 50).mapToObj(String::valueOf).toList();
+        pipe("in", "key", 0);
+        driver.getKeyValueStore("many-timers").put("key", listOf(names.stream(), at(1)));
+        driver.advanceWallClockTime(ofMinutes(2));
+
+        assertThat(out.readValuesToList()).isEqualTo(names);
+    }
+
+    private static KeyTimers listOf(Stream<String> names, Instant time) {
+        return new KeyTimers(
+                names.map(name -> new KeyTimers.Timer(name, KeyTimers.Clock.EVENT_TIME, time))
+                        .toList(),
+                0,
+                0);
+    }
+
+    private long changelogBytes() {
+        var bytes = Serdes.ByteArray().deserializer();
+        long total = driver.producedTopicNames().stream()
+                .filter(topic -> topic.endsWith("-changelog"))
+                .flatMap(topic -> driver.createOutputTopic(topic, bytes, bytes).readValuesToList().stream())
+                .mapToLong(value -> value == null ? 0 : value.length)
+                .sum();
+        assertThat(total).isPositive();
+        return total;
     }
 
     private KGroupedStream<String, String> input(String topic) {

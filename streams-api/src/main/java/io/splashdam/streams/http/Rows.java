@@ -7,6 +7,7 @@ import io.splashdam.state.store.StorePage;
 import io.splashdam.streams.engine.query.AskedStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.RegistrySerde;
+import io.splashdam.streams.engine.timer.KeyTimers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -111,8 +112,33 @@ record Rows(List<Map<String, Object>> rows, @Nullable String next) {
             case VERSIONED -> row.put("validFrom", entry.startMs());
             case KEY_VALUE -> {}
         }
-        row.put("value", json(store.value(), entry.value(), prefixBytes, into));
+        Codec<?> records = store.records();
+        byte[] value = entry.value();
+        row.put(
+                "value",
+                records != null && store.value().deserialize(value, 0, value.length) instanceof KeyTimers timers
+                        ? json(timers, records, into)
+                        : json(store.value(), value, prefixBytes, into));
         return row;
+    }
+
+    private static Object json(KeyTimers timers, Codec<?> records, Collected into) {
+        List<Map<String, Object>> listed = new ArrayList<>();
+        for (KeyTimers.Timer timer : timers.timers()) {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("name", timer.name());
+            fields.put("clock", timer.clock());
+            fields.put("time", timer.time().toString());
+            if (timer.record() instanceof KeyTimers.Waiting record) {
+                fields.put("record", json(records, record.value(), 0, into));
+            }
+            listed.add(fields);
+        }
+        Map<String, Object> all = new LinkedHashMap<>(Map.of("timers", listed));
+        if (timers.further() > 0) {
+            all.put("further", timers.further());
+        }
+        return all;
     }
 
     private static Object json(Codec<?> serde, byte[] bytes, int at, Collected into) {

@@ -134,7 +134,8 @@ public interface KGroupedStream<K, V> {
 
     /**
      * Calls a function for each record, with the state and the timers of its key. The records and timers of a key are passed in the order of their
-     * event times, whatever the order of the input. A live record therefore waits about two seconds for older ones. If no records arrive in a service,
+     * event times, whatever the order of the input. A live record therefore waits about two seconds for older ones, unless you use {@link
+     * Timed#withRecordsAtOnce}. If no records arrive in a service,
      * event time continues with the wall clock. State, timers and results are committed together. Kafka Streams does not have this method.
      *
      * <pre>{@code
@@ -151,7 +152,7 @@ public interface KGroupedStream<K, V> {
      *
      * @param state the class of the state, which is stored with its serde from {@code Serdes}, or else as JSON
      * @param result the class of the results, which are written in the same way
-     * @param onRecord gets the value of each record. A record that is older than one that was passed before is passed at once, and is reported as late
+     * @param onRecord gets the value of each record. A record that is older than one that was passed before is passed too, and is reported as late
      * @param onTimer gets the name of each timer that fires
      */
     default <S, R> KStream<K, R> process(

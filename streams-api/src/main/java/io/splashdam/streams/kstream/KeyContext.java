@@ -35,8 +35,7 @@ public interface KeyContext<K, S, R> {
 
     /**
      * Sets a timer that fires when event time has passed {@code time}, and so after all records up to that time. It replaces any timer of
-     * this key with the same name. A time before {@link #eventTime} counts as that time. The timers of a key are stored together, so a key
-     * should not have hundreds.
+     * this key with the same name. A time before {@link #eventTime} counts as that time.
      */
     void setTimer(String name, Instant time);
 

@@ -40,6 +40,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private static final int RECORD_OVERHEAD_BYTES = 32;
     private static final int MAX_SHOWN_OFFSETS = 3;
 
+    /** Timers wait twice as long for records on their way. The records of a longer poll could miss them. */
+    private static final long MAX_CURRENT_POLL_MS = 1_000;
+
     private final String applicationId;
     private final String topic;
     private final SourceConnector connector;
@@ -69,6 +72,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private volatile boolean hasCopiedExistingInput;
 
     private volatile boolean isCurrent;
+
+    /** When the first poll began whose records have not been committed. */
+    private volatile long pollingSinceMs = Long.MAX_VALUE;
 
     /** What the last poll has returned. */
     private boolean hasBacklog;
@@ -200,6 +206,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         if (hasBacklog) {
             beginSnapshot();
         }
+        pollingSinceMs = Math.min(pollingSinceMs, clock.millis());
         hasBacklog = open.poll(this, Math.min(settings.commitBytes(false), maxCommitBytes() - pendingBytes));
         isCurrent = isCurrent && !hasBacklog;
         hasEnded = settings.isOnce() && !hasBacklog;
@@ -223,6 +230,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     /** Called when all records that the source has passed on are committed. */
     private void onAllCommitted() {
+        pollingSinceMs = Long.MAX_VALUE;
         if (!hasBacklog) {
             hasCopiedExistingInput = true;
             isCurrent = true;
@@ -236,7 +244,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     @Override
     boolean isCurrent() {
-        return isCurrent;
+        return isCurrent && clock.millis() - MAX_CURRENT_POLL_MS <= pollingSinceMs;
     }
 
     private boolean isDue() {

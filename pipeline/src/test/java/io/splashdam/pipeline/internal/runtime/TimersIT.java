@@ -83,7 +83,7 @@ class TimersIT {
         for (int day = 0; day < 3; day++) {
             writeDay(day, random);
             run(definition, new RunOptions());
-            assertThat(alerts()).as("day " + day).isEqualTo(query(FIRST_DAY_MS + (day + 1) * DAY_MS - 1));
+            assertThat(alerts()).as("day " + day).isEqualTo(query(newestPaymentMs()));
             if (day == 0) {
                 whileStopped(definition, pipeline -> pipeline.rescale(8));
             }
@@ -286,7 +286,7 @@ class TimersIT {
     @Test
     void aRecordBehindAFiredTimerIsReportedAsLate() throws Exception {
         PipelineBuilder definition = unpaid(Duration.ofHours(1)).set("late.records.max.percent", 100);
-        write(List.of(new Event("orders", "a", FIRST_DAY_MS), new Event("orders", "b", FIRST_DAY_MS + 2 * HOUR_MS)));
+        write(List.of(new Event("orders", "a", FIRST_DAY_MS), new Event("payments", "b", FIRST_DAY_MS + 2 * HOUR_MS)));
         run(definition, new RunOptions());
         write(List.of(new Event("payments", "a", FIRST_DAY_MS + HOUR_MS)));
 
@@ -357,6 +357,14 @@ class TimersIT {
         events.add(new Event("orders", "last", startMs + DAY_MS - 1));
         Collections.shuffle(events, random);
         write(events);
+    }
+
+    private long newestPaymentMs() {
+        return written.stream()
+                .filter(each -> each.topic.equals("payments"))
+                .mapToLong(Event::timeMs)
+                .max()
+                .orElseThrow();
     }
 
     private List<String> query(long nowMs) {

@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.PassThrough;
+import io.splashdam.streams.engine.timer.KeyCall;
 import io.splashdam.streams.engine.timer.KeyFunction;
 import io.splashdam.streams.engine.timer.KeyTimers;
 import io.splashdam.streams.engine.timer.MissingFollowers;
@@ -40,6 +41,7 @@ final class DslTimers<K, V> {
     private final DslGroupedStream<K, V> input;
     private final Graph graph;
     private final long graceMs;
+    private final boolean passesAtOnce;
     private final String name;
 
     private record UserFunction(
@@ -47,13 +49,13 @@ final class DslTimers<K, V> {
             BiConsumer<String, KeyContext<Object, Object, Object>> ofTimers)
             implements KeyFunction {
         @Override
-        public void onRecord(Field value, boolean isLate, KeyContext<Object, Object, Object> key) {
+        public void onRecord(Field value, boolean isLate, KeyCall key) {
             ofRecords.accept(value.get(), key);
         }
 
         @Override
-        public void onTimer(String name, KeyContext<Object, Object, Object> key) {
-            ofTimers.accept(name, key);
+        public void onTimer(KeyTimers.Timer timer, KeyCall key) {
+            ofTimers.accept(timer.name(), key);
         }
     }
 
@@ -62,6 +64,7 @@ final class DslTimers<K, V> {
         this.input = input;
         this.graph = input.graph();
         this.graceMs = Math.min(timed.graceMs(), MAX_DURATION_MS);
+        this.passesAtOnce = timed.passesRecordsAtOnce();
         this.name = graph.name(timed.named(), "KSTREAM-TIMERS-");
     }
 
@@ -71,30 +74,43 @@ final class DslTimers<K, V> {
                         Objects.requireNonNull(onRecord, "onRecord cannot be null"),
                 (BiConsumer<String, KeyContext<Object, Object, Object>>)
                         Objects.requireNonNull(onTimer, "onTimer cannot be null"));
-        add(input, new Config(name, graceMs, false), Consumed.of(state).valueSerde(), context -> function);
+        add(
+                input,
+                new Config(name, graceMs, passesAtOnce, null),
+                Consumed.of(state).valueSerde(),
+                context -> function);
         return results(Consumed.of(result).valueSerde());
     }
 
     KStream<K, V> silentFor(Duration duration) {
+        expectRecordsInOrder("silentFor");
         var function = new Silence(durationMs(duration, "duration"));
-        add(input, new Config(name, graceMs, false), input.valueSerde(), context -> function);
+        add(input, new Config(name, graceMs, false, null), input.valueSerde(), context -> function);
         return results(input.valueSerde());
     }
 
     /** The followers lose their values and are merged with the input, so both need only one repartitioning and one serde. */
     KStream<K, V> notFollowedBy(DslGroupedStream<K, ?> followers, Duration within) {
+        expectRecordsInOrder("notFollowedBy");
         long withinMs = durationMs(within, "within");
         graph.addProcessor(name + "-events", input.node(), MissingFollowers.ofEvents());
         graph.addProcessor(name + "-followers", followers.node(), MissingFollowers.ofFollowers());
         graph.add(new ProcessorNode(
                 name + "-both", List.of(name + "-events", name + "-followers"), PassThrough.factory(), List.of()));
-        var config = new Config(name, graceMs, true);
+        var config = new Config(name, graceMs, false, name + "-followers");
         add(
                 input.mergedWith(followers, name + "-both"),
                 config,
                 Serdes.ByteArray(),
-                context -> new MissingFollowers(withinMs, context.storeValueCodec(config.queueStore())));
+                context -> new MissingFollowers(withinMs, context, config));
         return results(input.valueSerde());
+    }
+
+    private void expectRecordsInOrder(String method) {
+        if (passesAtOnce) {
+            throw new IllegalArgumentException(
+                    method + " has results only when its timers fire; remove Timed.withRecordsAtOnce()");
+        }
     }
 
     private static long durationMs(Duration duration, String parameter) {
@@ -109,7 +125,7 @@ final class DslTimers<K, V> {
         Serde<K> keys = grouped.keySerde();
         String parent = grouped.parent(name, keys);
         addStore(config.stateStore(), new StoreSerdes(keys, states));
-        addStore(config.timerStore(), new StoreSerdes(keys, new KeyTimers.StoreSerde()));
+        addStore(config.timerStore(), new StoreSerdes(keys, new KeyTimers.StoreSerde(config.queueStore())));
         addStore(
                 config.queueStore(),
                 StoreSerdes.ofBuffer(keys, grouped.valueSerde()).withKeyLayout(TimerOperator.QUEUE_KEYS));

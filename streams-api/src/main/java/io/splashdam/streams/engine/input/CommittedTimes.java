@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.task.Task;
+import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.time.IdleOperator;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.util.HashSet;
@@ -55,6 +56,14 @@ final class CommittedTimes {
                 : CompletableFuture.supplyAsync(
                                 () -> needed.stream().collect(Collectors.toMap(id -> id, this::read)), executor)
                         .exceptionally(failure -> Map.of());
+    }
+
+    /** Tells timers how far the inputs of their application are in all its processes. Unlike {@link #poll}, this waits for the log. */
+    void readInputs(String applicationId, ApplicationClock clock) {
+        logClient
+                .latestCommits(applicationId)
+                .forEach((input, commit) -> clock.onInput(
+                        input.topic(), CommitMetadata.decode(commit.metadata()).partitionTimeMs()));
     }
 
     private List<CommitMetadata> read(String applicationId) {

@@ -27,6 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,7 @@ public final class RecordDispatcher {
     private final InputWaits waits;
     private final InputScanner scanner;
     private final long maxWaitingBytes;
+    private final String applicationId;
     private final Map<TopicPartition, RecordQueue> queues = new LinkedHashMap<>();
     private List<ConnectedTasks> groups = List.of();
     private List<Task> tasks = List.of();
@@ -88,6 +90,7 @@ public final class RecordDispatcher {
         this.scanner = new InputScanner(config, logClient, context);
         this.waits = new InputWaits(config, plan.order());
         this.maxWaitingBytes = config.maxWaitingBytes();
+        this.applicationId = config.applicationId();
         this.committedTimes = new CommittedTimes(logClient);
         this.timeSlice = timeSlice;
         this.exchanges = exchanges;
@@ -341,16 +344,22 @@ public final class RecordDispatcher {
     public BooleanSupplier checkWaits() {
         List<BooleanSupplier> checks =
                 context.arrivals().stream().map(Arrivals::checkWait).toList();
-        return () -> isPaused || checks.stream().allMatch(BooleanSupplier::getAsBoolean);
+        return () -> isPaused
+                || (checks.stream().allMatch(BooleanSupplier::getAsBoolean)
+                        && clocks().allMatch(GroupClock::hasReadOlderRecords));
+    }
+
+    private Stream<GroupClock> clocks() {
+        return groups.stream().map(ConnectedTasks::clock).filter(Objects::nonNull);
     }
 
     /** Ends the waits of the operators with timers. Returns a test that becomes true when each of their tasks has the time of the others. */
     public BooleanSupplier endWaitsOfTimers() {
         List<ConnectedTasks> asked = groups;
-        List<BooleanSupplier> checks = groups.stream()
-                .map(ConnectedTasks::clock)
-                .filter(Objects::nonNull)
-                .flatMap(clock -> clock.endWaits(context.applicationClock()))
+        if (clocks().anyMatch(GroupClock::comparesInputs)) {
+            committedTimes.readInputs(applicationId, context.applicationClock());
+        }
+        List<BooleanSupplier> checks = clocks().flatMap(clock -> clock.endWaits(context.applicationClock()))
                 .toList();
         return () -> isPaused || !asked.equals(groups) || checks.stream().allMatch(BooleanSupplier::getAsBoolean);
     }

@@ -24,6 +24,11 @@ public final class WaitingCount {
         return true;
     }
 
+    /** Notes that the operator has stopped counting at a limit of its own. */
+    public void leaveOutRest() {
+        hasMore = true;
+    }
+
     public long count() {
         return count;
     }

@@ -18,6 +18,7 @@ import io.splashdam.streams.engine.stores.ProvidedStores;
 import io.splashdam.streams.engine.stores.ProvidedWindows;
 import io.splashdam.streams.engine.stores.QuerySettings;
 import io.splashdam.streams.engine.stores.SharedStore;
+import io.splashdam.streams.engine.timer.KeyTimers;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.kstream.internals.WindowSize;
 import io.splashdam.streams.state.ReadOnlyKeyValueStore;
@@ -68,6 +69,9 @@ public final class AppQueries {
                 owner(name),
                 keyCodec(name),
                 valueCodec(name),
+                app.topology().storeSerdes(name).value() instanceof KeyTimers.StoreSerde timers
+                        ? valueCodec(timers.storeOfRecords())
+                        : null,
                 windowSize,
                 QuerySettings.defaultLevel(config.given()));
     }

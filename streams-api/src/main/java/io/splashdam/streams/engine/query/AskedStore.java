@@ -17,16 +17,24 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.IsolationLevel;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store of a running application, whatever it keeps, with what is needed to read its bytes; {@link io.splashdam.state.store.StorePage} reads
  * them. Any thread.
  *
+ * @param records reads the records that wait in a store of timers; null for other stores
  * @param windowSize of a store of windows; else 0
  * @param level of the queries that choose none
  */
 public record AskedStore(
-        String name, StoreOwner owner, Codec<?> key, Codec<?> value, WindowSize windowSize, IsolationLevel level) {
+        String name,
+        StoreOwner owner,
+        Codec<?> key,
+        Codec<?> value,
+        @Nullable Codec<?> records,
+        WindowSize windowSize,
+        IsolationLevel level) {
     /** Runs a query on one partition, with the default isolation level. */
     public <R> R ask(int partition, Function<RawStore, R> query) {
         return owner.ask(

@@ -1,14 +1,17 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.plan.order.TimerInputs;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.OperatorTimes;
 import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -20,6 +23,10 @@ public final class ApplicationClock {
     private static final String LAG = "lag";
 
     private final Map<String, Progress> byOperator = new ConcurrentHashMap<>();
+
+    /** The greatest timestamp in each topic. */
+    private final Map<String, LongAccumulator> byTopic = new ConcurrentHashMap<>();
+
     private volatile BooleanSupplier isComplete = () -> true;
     private volatile BooleanSupplier isService = () -> true;
 
@@ -109,6 +116,26 @@ public final class ApplicationClock {
 
     long earlierTimeMs(String task) {
         return earlier.getOrDefault(task, WatermarkInput.NONE);
+    }
+
+    /** Notes that a topic has a record with a timestamp. */
+    public void onInput(String topic, long timestampMs) {
+        byTopic.computeIfAbsent(topic, any -> new LongAccumulator(Math::max, WatermarkInput.NONE))
+                .accumulate(timestampMs);
+    }
+
+    /** Returns the time up to which each of some {@linkplain TimerInputs inputs} has records, or -1. */
+    long slowestMs(List<List<String>> inputs) {
+        long slowestMs = Long.MAX_VALUE;
+        for (List<String> topics : inputs) {
+            long newestMs = WatermarkInput.NONE;
+            for (String topic : topics) {
+                LongAccumulator ofTopic = byTopic.get(topic);
+                newestMs = ofTopic == null ? newestMs : Math.max(newestMs, ofTopic.get());
+            }
+            slowestMs = Math.min(slowestMs, newestMs);
+        }
+        return slowestMs;
     }
 
     /** Adds the progress of one task of an operator, and returns that of all its tasks. */

@@ -30,7 +30,7 @@ public final class Arrivals {
     private static final int STEPS = 16;
 
     /** Of a longer gap between two polls, only this much counts. The records of the gap have not been read yet. */
-    private static final long MAX_GAP_MS = 250;
+    static final long MAX_GAP_MS = 250;
 
     private final InputWait wait;
     private final long stepMs;

@@ -52,6 +52,12 @@ public final class EventClock {
     /** The time that an {@link IdleOperator} has taken from other tasks. */
     long followedMs = WatermarkInput.NONE;
 
+    /** A {@link TimerClock} keeps the time from passing the slowest input. */
+    long readMs = Long.MAX_VALUE;
+
+    /** True if the operator has to receive its time again. */
+    boolean needsWatermark;
+
     /** Grows with each record. */
     long received;
 
@@ -105,11 +111,16 @@ public final class EventClock {
     /** Returns true if the input has reached a time, but holds keep the node from following it. */
     public boolean postpones(long wantedMs) {
         long ofInputMs = usesWatermarks ? watermarkMs : postponedMs;
-        return ofInputMs >= wantedMs && awaitsHeld();
+        return ofInputMs >= wantedMs && (awaitsHeld() || readMs < wantedMs);
+    }
+
+    /** Returns the greatest time that the node may have. */
+    long limitMs() {
+        return Math.min(heldLimitMs(), readMs);
     }
 
     /** Returns the greatest time at which no held record is late. */
-    long limitMs() {
+    long heldLimitMs() {
         return heldBeforeMs + leadMs;
     }
 

@@ -221,14 +221,17 @@ public final class GroupClock {
             long finishedRound,
             long nextRound,
             LongUnaryOperator lowerBoundMs) {
-        inputs.forEach(input -> input.follow(finishedRound, lowerBoundMs));
+        for (PartitionClock input : inputs) {
+            input.follow(finishedRound, lowerBoundMs);
+            application.onInput(input.partition().topic(), input.newestMs());
+        }
         boolean needsRound = false;
         for (TimedTask task : upstreamFirst) {
             for (IdleOperator operator : task.clock().idleOperators()) {
                 needsRound |= operator.advance(nowMs, nextRound, lowerBoundMs);
             }
             for (TimerClock timers : task.clock().timerClocks()) {
-                needsRound |= timers.advance(application, nowMs, nextRound, lowerBoundMs);
+                needsRound |= timers.advance(application, nowMs, task.isSettled(), nextRound, lowerBoundMs);
             }
         }
         return needsRound;
@@ -236,9 +239,21 @@ public final class GroupClock {
 
     /** Returns {@link TimerClock#endWaits} for each operator with timers. */
     public Stream<BooleanSupplier> endWaits(ApplicationClock application) {
-        return upstreamFirst.stream()
-                .flatMap(task -> task.clock().timerClocks().stream())
-                .map(timers -> timers.endWaits(application));
+        return timerClocks().map(timers -> timers.endWaits(application));
+    }
+
+    /** Returns true if the time of an operator depends on how far its inputs are in other tasks. */
+    public boolean comparesInputs() {
+        return timerClocks().anyMatch(TimerClock::hasSeveralInputs);
+    }
+
+    /** Returns false while timers wait for the rest of a batch of older records. */
+    public boolean hasReadOlderRecords() {
+        return timerClocks().allMatch(TimerClock::hasReadOlderRecords);
+    }
+
+    private Stream<TimerClock> timerClocks() {
+        return upstreamFirst.stream().flatMap(task -> task.clock().timerClocks().stream());
     }
 
     /** Advances between records, but not past those that wait or are known to come. Returns true if records were forwarded. */

@@ -66,6 +66,7 @@ public final class InputHold {
     private long scanHeldMs = NONE;
 
     private long newestMs = NONE;
+    private long newestScannedMs = NONE;
 
     /** The {@link Arrivals#elapsedMs} until which the partition holds {@link #newestMs}. */
     private long activeUntilMs;
@@ -186,6 +187,10 @@ public final class InputHold {
         return timeOf(writer)[0];
     }
 
+    long newestScannedMs() {
+        return newestScannedMs;
+    }
+
     private long[] timeOf(long writer) {
         return scannedMs.computeIfAbsent(writer, any -> new long[] {newestMs});
     }
@@ -198,6 +203,7 @@ public final class InputHold {
     public void onScanned(long writer, long offset, long timestampMs, long leastMs) {
         long[] latestMs = timeOf(writer);
         latestMs[0] = Math.max(latestMs[0], timestampMs);
+        newestScannedMs = Math.max(newestScannedMs, timestampMs);
         if (Math.max(latestMs[0], leastMs) - timestampMs > wait.graceMs()) {
             unread.add(offset, timestampMs);
         }

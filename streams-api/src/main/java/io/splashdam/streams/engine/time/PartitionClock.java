@@ -252,6 +252,11 @@ public final class PartitionClock {
         return partitionTimeMs;
     }
 
+    /** Returns the greatest timestamp of the records that have been processed or scanned, or -1. */
+    long newestMs() {
+        return inputHold == null ? partitionTimeMs : Math.max(partitionTimeMs, inputHold.newestScannedMs());
+    }
+
     public Map<Long, WriterTime> outputTimes() {
         return outputTimes;
     }

@@ -30,8 +30,13 @@ final class PendingTime {
     /** @param lowerBoundMs returns the logical time up to which the task has processed the records of a round */
     void advance(LongUnaryOperator lowerBoundMs) {
         if (isPending()) {
-            reachedMs = Math.max(reachedMs, Math.min(targetMs, lowerBoundMs.applyAsLong(round)));
+            reach(lowerBoundMs.applyAsLong(round));
         }
+    }
+
+    /** Notes that the records before a logical time have been processed. */
+    void reach(long timeMs) {
+        reachedMs = Math.max(reachedMs, Math.min(targetMs, timeMs));
     }
 
     boolean isPending() {

@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.order.Sequencer.DelayedHold;
 import io.splashdam.streams.engine.plan.order.CallStages;
 import io.splashdam.streams.engine.plan.order.HoldGraph;
 import io.splashdam.streams.engine.plan.order.OrderPlan;
+import io.splashdam.streams.engine.plan.order.TimerInputs;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -160,8 +161,7 @@ public final class TaskClock {
                 .forEach(node -> clocks.put(node.name(), new EventClock(node.name(), usesWatermarks, isFuture)));
         subTopology.nodes().stream()
                 .filter(OperatorKind.TIMERS::is)
-                .forEach(node ->
-                        timerClocks.put(node.name(), new TimerClock(of(node.name()), plan.waitMs(subTopology.id()))));
+                .forEach(node -> timerClocks.put(node.name(), newTimerClock(node.name(), plan)));
         if (!plan.isTimed(subTopology.id())) {
             return;
         }
@@ -218,6 +218,18 @@ public final class TaskClock {
                     passesHolds));
         }
         stages.addAll(byNumber.values());
+    }
+
+    /** Watermarks wait for the slowest input themselves. Without a wait, time follows the newest record. */
+    private TimerClock newTimerClock(String node, OrderPlan plan) {
+        long waitMs = plan.waitMs(subTopology.id());
+        return new TimerClock(
+                of(node),
+                waitMs,
+                refuting -> usesWatermarks || waitMs == 0
+                        ? TimerInputs.NONE
+                        : TimerInputs.of(
+                                plan.vertex(subTopology.id()).application().topology(), node, refuting));
     }
 
     private void connect(SubTopology subTopology, OrderPlan plan) {
@@ -469,6 +481,10 @@ public final class TaskClock {
             if (step.passed != null) {
                 caughtUp.add(clock);
             }
+        }
+        if (clock.needsWatermark) {
+            clock.needsWatermark = false;
+            hasForwarded |= setTime(step, clock.timeMs, receiver);
         }
         if (step.passesTime && clock.hasOwnTime()) {
             clock.passedMs = usesWatermarks ? clock.watermarkMs - Math.max(0, clock.graceMs) : clock.unheldMs();

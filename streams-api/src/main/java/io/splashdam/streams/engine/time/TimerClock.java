@@ -1,17 +1,25 @@
 package io.splashdam.streams.engine.time;
 
 import io.splashdam.streams.engine.plan.order.InputWait;
+import io.splashdam.streams.engine.plan.order.TimerInputs;
 import io.splashdam.streams.engine.time.ApplicationClock.Input;
 import io.splashdam.streams.engine.time.ApplicationClock.Progress;
 import io.splashdam.streams.engine.watermark.OperatorTimes;
 import io.splashdam.streams.engine.watermark.WatermarkInput;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Advances the event time of an operator with timers while its task gets no records (ADR 228). The task follows the newest record of the operator's
- * other tasks. If the input is live, time also continues with the wall clock, at the least lag that a record has had.
+ * Says up to which time the input of an operator with timers has been read (ADR 261). A timer fires only when that time has passed it.
+ *
+ * <ul>
+ *   <li>An input has been read up to its newest record, in whichever task. Of several inputs, the slowest one counts.
+ *   <li>A live input has been read up to the wall clock, minus the least lag that a record has had. The lag is committed, so the time of a stop
+ *       counts. The time of a freeze counts after a wait ({@link ReadingTime}).
+ *   <li>An older record takes that back, until its {@link OlderBatch} has been read.
+ * </ul>
  *
  * <pre>
  *   wall clock    12:00:10    12:00:20    12:00:43       the wait is 2 s
@@ -19,7 +27,7 @@ import java.util.function.LongUnaryOperator;
  *   event time                            12:00:40
  * </pre>
  *
- * <p>The lag is committed, so the time of a stop counts. Like any {@link PendingTime}, the time overtakes no record that is in the log.
+ * <p>Each of these times is a {@link PendingTime}, and so overtakes no record that is in the log.
  *
  * <p>Pure. Owned by the stream thread.
  */
@@ -28,10 +36,22 @@ public final class TimerClock {
 
     private final EventClock clock;
     private final long waitMs;
+    private final Function<String, TimerInputs> findInputs;
+    private final ReadingTime reading;
+    private final OlderBatch older;
     private final PendingTime time = new PendingTime();
     private LongSupplier nextEffectMs = () -> NEVER;
 
     private String task = "";
+    private TimerInputs inputs = TimerInputs.NONE;
+
+    /** How far the {@linkplain TimerInputs#refuting refuting inputs} have been read. It limits the time of the operator. */
+    private PendingTime read = new PendingTime();
+
+    private PendingTime othersRead = new PendingTime();
+    private boolean isLive;
+    private boolean awaitsCalls;
+    private long polledMs;
 
     /** The event time that the wall clock has offered, and how much of that has reached the operator. */
     private long offeredByClockMs = WatermarkInput.NONE;
@@ -40,6 +60,9 @@ public final class TimerClock {
 
     private long newestMs = WatermarkInput.NONE;
     private long lagMs = Progress.NO_LAG;
+
+    /** The earliest timestamp that has been too far in the future to advance time. A service counts it when it comes true. */
+    private long futureMs = NEVER;
 
     /** The progress of all tasks at {@link #sampledAtMs}. It applies after the wait, because older records may be on their way to this task. */
     private Progress sample = Progress.NONE;
@@ -53,41 +76,107 @@ public final class TimerClock {
     private long backlogEndedMs = NEVER;
     private boolean isEnding;
 
-    /** @param waitMs see {@link InputWait} */
-    TimerClock(EventClock clock, long waitMs) {
+    /**
+     * @param waitMs see {@link InputWait}
+     * @param findInputs returns the inputs for the node of the refuting records
+     */
+    TimerClock(EventClock clock, long waitMs, Function<String, TimerInputs> findInputs) {
         this.clock = clock;
         this.waitMs = waitMs == InputWait.AUTOMATIC ? InputWait.SHORT_MS : waitMs;
+        this.findInputs = findInputs;
+        this.reading = new ReadingTime(Math.min(this.waitMs, InputWait.LONG_MS));
+        this.older = new OlderBatch(Math.min(this.waitMs, InputWait.LONG_MS));
+        this.sampledAtMs = -this.waitMs;
     }
 
     /**
      * Connects the operator.
      *
      * @param firstDueMs returns the least event time at which the operator has something to do. An idle operator commits nothing before that
+     * @param refutingNode see {@link TimerInputs#of}
      * @param store identifies the operator among the committed times
      * @param partition the number of its task
      */
-    public void connect(LongSupplier firstDueMs, OperatorTimes kept, String store, int partition) {
+    public void connect(LongSupplier firstDueMs, String refutingNode, OperatorTimes kept, String store, int partition) {
         nextEffectMs = firstDueMs;
         task = String.valueOf(partition);
+        inputs = findInputs.apply(refutingNode);
+        limitTime();
         kept.keepAside(
                 store + OperatorTimes.LAG,
                 () -> lagMs == Progress.NO_LAG ? WatermarkInput.NONE : Math.max(0, lagMs),
                 committedMs -> lagMs = Math.min(lagMs, committedMs));
         kept.keepAside(
                 store + OperatorTimes.BY_CLOCK,
-                () -> Math.max(reachedByClockMs, Math.min(offeredByClockMs, clock.timeMs)),
+                this::reachedByClockMs,
                 committedMs -> reachedByClockMs = Math.max(reachedByClockMs, committedMs));
+        kept.keepAside(store + OperatorTimes.OLDER, () -> older.isOpen() ? 1 : WatermarkInput.NONE, any -> older.add());
     }
 
-    /** Called with the timestamp of each record, and the time of the wall clock. */
+    /** Only the wall clock lets the time pass the slowest input, so a replay has to repeat that too. */
+    private long reachedByClockMs() {
+        long passedMs = isLive && isLimited() ? Math.min(clock.ownTimeMs(), polledMs) : WatermarkInput.NONE;
+        return Math.max(Math.max(reachedByClockMs, passedMs), Math.min(offeredByClockMs, clock.timeMs));
+    }
+
+    /** Called with the timestamp of each record, before it advances the time of the operator. */
     public void onRecord(long timestampMs, long nowMs) {
+        if (!clock.admits(timestampMs)) {
+            futureMs = Math.min(futureMs, timestampMs);
+            return;
+        }
+        // A producer's clock that is ahead must not fire timers early.
+        long pastMs = Math.min(timestampMs, nowMs);
+        newestMs = Math.max(newestMs, pastMs);
+        lagMs = Math.min(lagMs, nowMs - pastMs);
+        older.onNewerRecord(timestampMs);
+        // A sorted backlog need not wait for the next poll. But this record may precede those that a postponed time has
+        // waited for.
+        if (read.reachedMs() >= clock.postponedMs || awaitsCalls) {
+            read.reach(timestampMs);
+            limitTime();
+        }
+    }
+
+    /** Does the same in a test driver, whose clock is unrelated to the timestamps. */
+    public void onRecordOfTest(long timestampMs, long nowMs) {
         newestMs = Math.max(newestMs, timestampMs);
         lagMs = Math.min(lagMs, nowMs - timestampMs);
     }
 
-    /** Returns true if the records that have arrived before the start have had their turn. They may have been held for a wait. */
-    public boolean hasPassedBacklog(long nowMs) {
-        return backlogEndedMs != NEVER && (isEnding || (nowMs - backlogEndedMs) / 2 >= waitMs);
+    /** Called for a record that the time of the operator has passed. */
+    public void onOlderRecord() {
+        older.add();
+    }
+
+    /** Returns true while the operator must not act on its time. Its next watermark follows the end of that. */
+    public boolean awaitsOlderRecords() {
+        return older.isOpen();
+    }
+
+    /** Declares that all inputs are complete. */
+    public void endInput() {
+        older.end();
+    }
+
+    /** Returns the time up to which the {@linkplain TimerInputs#others other inputs} have been read. */
+    public long othersReadMs() {
+        return inputs.others().isEmpty() ? NEVER : othersRead.reachedMs();
+    }
+
+    /** Returns the wall-clock time up to which timers may fire, or -1 until the records that have arrived before the start have had their turn. */
+    public long wallClockDueMs(long nowMs) {
+        boolean hasPassedBacklog = backlogEndedMs != NEVER && (isEnding || (nowMs - backlogEndedMs) / 2 >= waitMs);
+        return hasPassedBacklog && !older.isOpen() ? nowMs - reading.missedMs() : WatermarkInput.NONE;
+    }
+
+    boolean hasSeveralInputs() {
+        return !inputs.equals(TimerInputs.NONE);
+    }
+
+    /** Returns false while the rest of an older batch is awaited. */
+    boolean hasReadOlderRecords() {
+        return older.isRead();
     }
 
     /** Skips the waits, because the input has ended. Returns a test for whether the task has reached the time of the other tasks. */
@@ -95,32 +184,92 @@ public final class TimerClock {
         isEnding = true;
         applied = application.share(clock.node, new Progress(newestMs, lagMs));
         long wantedMs = Math.max(applied.newestMs(), application.earlierTimeMs(task));
-        return () -> time.reachedMs() >= wantedMs;
+        long unlimitedMs = Math.max(wantedMs, clock.postponedMs);
+        return () -> time.reachedMs() >= wantedMs
+                && older.isRead()
+                && (!isLimited() || read.reachedMs() >= Math.min(unlimitedMs, refutingReadMs(application)));
     }
 
-    /** Returns true if the time still waits for the inputs; see {@link PendingTime}. */
-    boolean advance(ApplicationClock application, long nowMs, long nextRound, LongUnaryOperator lowerBoundMs) {
+    /**
+     * Returns true if a time still waits for the inputs; see {@link PendingTime}.
+     *
+     * @param isSettled false if records on their way to the operator wait for calls
+     */
+    boolean advance(
+            ApplicationClock application,
+            long nowMs,
+            boolean isSettled,
+            long nextRound,
+            LongUnaryOperator lowerBoundMs) {
         Input input = application.input();
+        setLive(input == Input.LIVE);
+        polledMs = nowMs;
+        reading.onPoll(nowMs);
+        long readClockMs = nowMs - reading.missedMs();
+        if (isLive && futureMs <= readClockMs) {
+            lagMs = 0;
+        }
         lagMs = Math.min(lagMs, application.earlierLagMs());
-        followOtherTasks(application, nowMs);
-        long byClockMs = Math.max(
-                application.earlierTimeMs(task), input == Input.LIVE ? byWallClockMs(nowMs) : WatermarkInput.NONE);
+        followOtherTasks(application);
+        long byClockMs =
+                Math.max(application.earlierTimeMs(task), isLive ? byWallClockMs(readClockMs) : WatermarkInput.NONE);
         offeredByClockMs = Math.max(offeredByClockMs, byClockMs);
         time.offer(Math.max(applied.newestMs(), byClockMs), nextRound);
         time.advance(lowerBoundMs);
         clock.followedMs = Math.max(clock.followedMs, time.reachedMs());
+
+        awaitsCalls = !isSettled;
+        LongUnaryOperator receivedMs = isSettled ? lowerBoundMs : round -> WatermarkInput.NONE;
+        if (isLimited()) {
+            read.offer(refutingReadMs(application), nextRound);
+            read.advance(receivedMs);
+            limitTime();
+        }
+        if (!inputs.others().isEmpty()) {
+            othersRead.offer(isLive ? NEVER : application.slowestMs(inputs.others()), nextRound);
+            othersRead.advance(lowerBoundMs);
+        }
+        long ownMs = Math.min(clock.ownTimeMs(), nowMs);
+        older.advance(reading.elapsedMs(), ownMs, Math.min(clock.postponedMs, nowMs), isEnding, nextRound, receivedMs);
+        clock.needsWatermark |= older.tryEnd(clock.heldLimitMs());
         if (backlogEndedMs == NEVER && input != Input.INCOMPLETE) {
             followBacklog(nowMs, nextRound, lowerBoundMs);
         }
-        return time.isPending() || backlog.isPending();
+        return time.isPending()
+                || backlog.isPending()
+                || read.isPending()
+                || othersRead.isPending()
+                || older.awaitsLog();
     }
 
-    private void followOtherTasks(ApplicationClock application, long nowMs) {
+    private void setLive(boolean isOn) {
+        if (isLive && !isOn) {
+            reachedByClockMs = reachedByClockMs();
+            read = new PendingTime();
+            othersRead = new PendingTime();
+        }
+        isLive = isOn;
+    }
+
+    /** A live input that has no more records has been read up to the present. */
+    private long refutingReadMs(ApplicationClock application) {
+        return isLive ? NEVER : Math.max(application.slowestMs(inputs.refuting()), application.earlierTimeMs(task));
+    }
+
+    private boolean isLimited() {
+        return !inputs.refuting().isEmpty();
+    }
+
+    private void limitTime() {
+        clock.readMs = isLimited() ? read.reachedMs() : NEVER;
+    }
+
+    private void followOtherTasks(ApplicationClock application) {
         Progress ofAll = application.share(clock.node, new Progress(newestMs, lagMs));
-        if (Math.abs(nowMs - sampledAtMs) >= waitMs) {
+        if (reading.elapsedMs() - waitMs >= sampledAtMs) {
             applied = applied.and(waitMs == 0 ? ofAll : sample);
             sample = ofAll;
-            sampledAtMs = nowMs;
+            sampledAtMs = reading.elapsedMs();
         }
     }
 

@@ -2,20 +2,21 @@ package io.splashdam.streams.engine.timer;
 
 import io.splashdam.state.StateCursor;
 import io.splashdam.state.store.RawStore;
+import io.splashdam.streams.engine.timer.KeyTimers.Clock;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the entries of a store that wait for one clock, in the order of their times. An entry is a record, or stands for the first timer of a key.
- * Only the keys of the first entries are on the heap, so that most calls need no range query.
+ * Keeps the entries of a store that wait for one clock, in the order of their times. An entry is a record, stands for the first of the
+ * {@link KeyTimers}, or is one of the {@link FurtherTimers}. Only the keys of the first entries are on the heap, so that most calls need no range query.
  *
  * <pre>
- *   clock:1  time:8  number:8  key   ─►   the record, or nothing          the number of a timer is -1, so it follows the records of its time
+ *   clock:1  time:8  number:8  key   ─►   the record, nothing, or the timer      the number of a timer is negative, so it follows the records of its time
  * </pre>
  *
  * <p>Owned by the task's thread.
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class DueQueue {
     static final long NEVER = Long.MAX_VALUE;
     static final long OF_TIMER = -1;
+    static final long FIRST_OF_FURTHER = Long.MIN_VALUE;
     static final int KEY_AT = 1 + 2 * Long.BYTES;
 
     private static final int PAGE_ENTRIES = 4_096;
@@ -37,9 +39,11 @@ final class DueQueue {
 
     private byte[] unloaded;
 
-    DueQueue(RawStore store, int prefix) {
+    // The ordinal is part of the format.
+    @SuppressWarnings("EnumOrdinal")
+    DueQueue(RawStore store, Clock clock) {
         this.store = store;
-        this.prefix = (byte) prefix;
+        this.prefix = (byte) clock.ordinal();
         this.unloaded = new byte[] {this.prefix};
         this.end = new byte[] {(byte) (prefix + 1)};
     }
@@ -58,7 +62,20 @@ final class DueQueue {
     }
 
     static boolean isTimer(byte[] entry) {
-        return ByteBuffer.wrap(entry).getLong(1 + Long.BYTES) == OF_TIMER;
+        return number(entry) < 0;
+    }
+
+    static boolean isFurtherTimer(byte[] entry) {
+        return number(entry) < OF_TIMER;
+    }
+
+    private static long number(byte[] entry) {
+        return ByteBuffer.wrap(entry).getLong(1 + Long.BYTES);
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    static Clock clock(byte[] entry) {
+        return Clock.values()[entry[0]];
     }
 
     static byte[] key(byte[] entry) {
@@ -111,15 +128,19 @@ final class DueQueue {
         unloaded = endOfPage;
     }
 
-    /** Returns the time of the last entry, or -1 if there is none. */
-    long lastMs() {
+    /** Returns the time of the last entry that passes a test, or -1 if there is none. */
+    long lastMs(Predicate<byte[]> isCounted) {
         try (StateCursor cursor = store.reverseRange(new byte[] {prefix}, end)) {
-            return cursor.next() ? timeMs(cursor.key()) : -1;
+            while (cursor.next()) {
+                if (isCounted.test(cursor.key())) {
+                    return timeMs(cursor.key());
+                }
+            }
         }
+        return -1;
     }
 
-    /** Returns the first entries, as far as they are on the heap. */
-    Iterable<byte[]> firstEntries() {
-        return first() == null ? List.of() : loaded;
+    StateCursor entries() {
+        return store.range(Objects.requireNonNullElse(first(), end), end);
     }
 }

@@ -4,6 +4,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.timer.KeyTimers.Clock;
 import io.splashdam.streams.engine.timer.KeyTimers.Timer;
+import io.splashdam.streams.engine.timer.KeyTimers.Waiting;
 import io.splashdam.streams.kstream.KeyContext;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what one call of a {@link KeyFunction} does, so that a call that fails changes nothing. Owned by the task's thread. */
-final class KeyCall implements KeyContext<Object, Object, Object> {
+public final class KeyCall implements KeyContext<Object, Object, Object> {
     /** Keeps sums of times from overflowing. */
     private static final Instant LAST_TIME = Instant.ofEpochMilli(Long.MAX_VALUE / 4);
 
@@ -20,21 +21,21 @@ final class KeyCall implements KeyContext<Object, Object, Object> {
     private final byte[] keyBytes;
     private final Row row;
     private final long nowMs;
-    private final KeyTimers storedTimers;
+    private final TimerChanges timers;
+    private final boolean hasInputEnded;
     private final List<Object> results = new ArrayList<>();
 
-    private KeyTimers timers;
     private boolean usesState;
     private @Nullable Object state;
 
     /** @param row gives the results their key, timestamp and headers */
-    KeyCall(KeyStores stores, byte[] keyBytes, Row row, long nowMs) {
+    KeyCall(KeyStores stores, byte[] keyBytes, Row row, long nowMs, boolean hasInputEnded) {
         this.stores = stores;
         this.keyBytes = keyBytes;
         this.row = row;
         this.nowMs = nowMs;
-        this.storedTimers = stores.timers(keyBytes);
-        this.timers = storedTimers;
+        this.timers = new TimerChanges(stores, keyBytes);
+        this.hasInputEnded = hasInputEnded;
     }
 
     /** Stores the state and the timers, and then forwards the results. */
@@ -42,7 +43,7 @@ final class KeyCall implements KeyContext<Object, Object, Object> {
         if (usesState) {
             stores.setState(keyBytes, state);
         }
-        stores.replaceTimers(keyBytes, storedTimers, timers);
+        timers.apply();
         for (Object result : results) {
             output.forward(row.withValue(result));
         }
@@ -96,7 +97,21 @@ final class KeyCall implements KeyContext<Object, Object, Object> {
         Objects.requireNonNull(name, "name cannot be null");
         Instant limited = Objects.requireNonNull(time, "time cannot be null").isAfter(LAST_TIME) ? LAST_TIME : time;
         long timeMs = limited.isBefore(Instant.EPOCH) ? earliestMs : Math.max(earliestMs, limited.toEpochMilli());
-        timers = timers.with(new Timer(name, clock, Instant.ofEpochMilli(timeMs)));
+        timers.set(new Timer(name, clock, Instant.ofEpochMilli(timeMs)));
+    }
+
+    /** Sets an event-time timer that keeps a record. */
+    void setTimer(String name, long timeMs, Waiting record) {
+        timers.set(new Timer(name, Clock.EVENT_TIME, Instant.ofEpochMilli(timeMs), record));
+    }
+
+    @Nullable
+    Timer findTimer(String name) {
+        return timers.find(name);
+    }
+
+    boolean hasInputEnded() {
+        return hasInputEnded;
     }
 
     @Override
@@ -107,6 +122,6 @@ final class KeyCall implements KeyContext<Object, Object, Object> {
 
     @Override
     public void cancelTimer(String name) {
-        timers = timers.without(name);
+        timers.cancel(name);
     }
 }

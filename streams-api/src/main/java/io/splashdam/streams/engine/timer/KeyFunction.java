@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.timer;
 
 import io.splashdam.streams.engine.operator.Field;
-import io.splashdam.streams.kstream.KeyContext;
+import io.splashdam.streams.engine.timer.KeyTimers.Timer;
 
 /** Reacts to the records and timers of a key. Keys, states and results are objects of the application. Each task has its own instance. */
 public interface KeyFunction {
@@ -9,7 +9,22 @@ public interface KeyFunction {
      * @param value null only if the operator {@linkplain TimerOperator.Config#acceptsNull accepts} that
      * @param isLate true if the function has got a later record or timer of any key
      */
-    void onRecord(Field value, boolean isLate, KeyContext<Object, Object, Object> key);
+    void onRecord(Field value, boolean isLate, KeyCall key);
 
-    void onTimer(String name, KeyContext<Object, Object, Object> key);
+    void onTimer(Timer timer, KeyCall key);
+
+    /** Returns false if a late record still has the right results, so that it need not be reported. */
+    default boolean suffersFromLate(Field value, long timestampMs) {
+        return true;
+    }
+
+    /** Returns true if a timer is known to stand for a result. */
+    default boolean hasResult(Timer timer) {
+        return false;
+    }
+
+    /** Returns false if the timers that timers set come to an end when the input has ended. */
+    default boolean mayRepeatTimers() {
+        return true;
+    }
 }

@@ -8,7 +8,9 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.timer.KeyTimers.Clock;
 import io.splashdam.streams.engine.timer.KeyTimers.Timer;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the states and timers of the keys, and keeps the queues in step with the timers. Owned by the task's thread. */
@@ -18,6 +20,7 @@ final class KeyStores {
     final Codec<?> keys;
     final DueQueue byEventTime;
     final DueQueue byWallClock;
+    final FurtherTimers further;
 
     private final RawStore states;
     private final RawStore timers;
@@ -29,8 +32,13 @@ final class KeyStores {
         this.timers = context.store(config.timerStore());
         this.keys = context.storeKeyCodec(config.stateStore());
         this.stateCodec = context.storeValueCodec(config.stateStore());
-        this.byEventTime = new DueQueue(context.store(config.queueStore()), 0);
-        this.byWallClock = new DueQueue(context.store(config.queueStore()), 1);
+        this.byEventTime = new DueQueue(context.store(config.queueStore()), Clock.EVENT_TIME);
+        this.byWallClock = new DueQueue(context.store(config.queueStore()), Clock.WALL_CLOCK);
+        this.further = new FurtherTimers(context.store(config.queueStore()), this::queue);
+    }
+
+    DueQueue queue(Clock clock) {
+        return clock == Clock.EVENT_TIME ? byEventTime : byWallClock;
     }
 
     @Nullable
@@ -61,9 +69,32 @@ final class KeyStores {
         return KeyTimers.of(read(timers, key));
     }
 
+    /** Returns the timers that an entry of a queue stands for. Unlike {@link #timers}, it leaves the cache of the store as it is. */
+    List<Timer> timersOf(byte[] entry) {
+        return DueQueue.isFurtherTimer(entry)
+                ? List.of(
+                        Timer.read(ByteBuffer.wrap(queue(DueQueue.clock(entry)).value(entry))))
+                : KeyTimers.of(timers.get(DueQueue.key(entry))).timers();
+    }
+
+    /** Removes the timer that is next at the first entry of a queue. Of the timers of a key with the same time, that is the one set first. */
+    Timer takeTimer(byte[] entry) {
+        TimerChanges changes = new TimerChanges(this, DueQueue.key(entry));
+        Timer listed = changes.listed().first(DueQueue.clock(entry));
+        Timer timer = listed != null && listed.time().toEpochMilli() == DueQueue.timeMs(entry)
+                ? listed
+                : timersOf(entry).stream()
+                        .filter(each -> each.clock() == DueQueue.clock(entry))
+                        .findFirst()
+                        .orElseThrow();
+        changes.cancel(timer.name());
+        changes.apply();
+        return timer;
+    }
+
     /** Returns the time of the last queued record or event-time timer, or -1. Reads all timers, because the queue has only the first of each key. */
     long lastEventTimeMs() {
-        long lastMs = byEventTime.lastMs();
+        long lastMs = byEventTime.lastMs(entry -> true);
         try (StateCursor cursor = timers.all()) {
             while (cursor.next()) {
                 for (Timer timer : KeyTimers.of(cursor.value()).timers()) {
@@ -80,7 +111,7 @@ final class KeyStores {
         if (after.equals(before)) {
             return;
         }
-        if (after.timers().isEmpty()) {
+        if (after.isEmpty()) {
             timers.delete(key);
         } else {
             timers.put(key, after.toBytes());

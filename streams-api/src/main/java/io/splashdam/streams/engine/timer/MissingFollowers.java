@@ -5,49 +5,46 @@ import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFactory;
 import io.splashdam.streams.engine.operator.StatelessOperator;
-import io.splashdam.streams.engine.operator.StoredRow;
+import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.time.TimerClock;
+import io.splashdam.streams.engine.timer.KeyTimers.Timer;
+import io.splashdam.streams.engine.timer.KeyTimers.Waiting;
 import io.splashdam.streams.engine.topology.OperatorKind;
-import io.splashdam.streams.kstream.KeyContext;
-import java.nio.ByteBuffer;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * Implements {@code notFollowedBy}. A follower is a record without a value. The state of a key has its records that wait for a follower, and the
- * time of its last follower. That time is kept for one duration, because a record may have the same timestamp or arrive late.
- *
- * <pre>
- *   last follower:8  ( timestamp:8  length:4  value )*
- * </pre>
+ * Implements {@code notFollowedBy}. A follower is a record without a value. Each other record waits in a timer of its own, whose name has a number.
+ * A follower is remembered for one duration, because a record may have the same timestamp or arrive late. If the records have another input,
+ * it is also remembered until that input has passed it.
  *
  * <p>Owned by the task's thread.
  */
 public final class MissingFollowers implements KeyFunction {
     private static final String DEADLINE = "deadline";
     private static final String CLEANUP = "cleanup";
-    private static final long NONE = -1;
 
     private final long withinMs;
     private final Codec<?> values;
+    private final TimerClock clock;
     private final ByteSink buffer = new ByteSink(256);
 
-    // The state of the current key. The waiting records are sorted by time.
-    private final List<Waiting> waiting = new ArrayList<>();
-    private long followerMs;
+    /** The time of the newest follower that the task has removed. */
+    private long forgottenMs = FollowerState.NONE;
 
-    // The array is never compared.
-    @SuppressWarnings("ArrayRecordComponent")
-    private record Waiting(long timestampMs, byte[] value) {}
-
-    public MissingFollowers(long withinMs, Codec<?> values) {
+    public MissingFollowers(long withinMs, OperatorContext context, TimerOperator.Config config) {
         this.withinMs = withinMs;
-        this.values = values;
+        this.values = context.storeValueCodec(config.queueStore());
+        TaskProgress progress = context.progress();
+        this.clock = progress.clock().timerClock(context.name());
+        progress.operatorTimes()
+                .keepAside(
+                        progress.storedName(config.stateStore()) + OperatorTimes.FORGOTTEN,
+                        () -> forgottenMs,
+                        this::onForgotten);
     }
 
     /** Returns the operator that drops the events without a value, which would count as followers. */
@@ -77,64 +74,92 @@ public final class MissingFollowers implements KeyFunction {
     }
 
     @Override
-    public void onRecord(Field value, boolean isLate, KeyContext<Object, Object, Object> key) {
-        read(key);
+    public void onRecord(Field value, boolean isLate, KeyCall key) {
+        FollowerState state = new FollowerState(key.state(), withinMs);
+        state.formerlyWaiting.forEach(record -> addWaiting(record, state, key));
         long timeMs = key.eventTime().toEpochMilli();
         if (value.isNull()) {
-            followerMs = Math.max(followerMs, timeMs);
-            waiting.removeIf(each -> follows(timeMs, each.timestampMs));
-        } else if (!follows(followerMs, timeMs)) {
-            waiting.add(new Waiting(timeMs, value.toArray(values, buffer)));
-            waiting.sort(Comparator.comparingLong(Waiting::timestampMs));
+            cancelFollowed(timeMs, state, key);
+            state.addFollower(timeMs);
+            key.setTimer(CLEANUP, Instant.ofEpochMilli(state.oldestEndMs() + withinMs));
+        } else if (!state.isFollowed(timeMs)) {
+            addWaiting(new Waiting(timeMs, value.toArray(values, buffer)), state, key);
         }
-        write(key);
+        write(state, key);
     }
 
-    private boolean follows(long laterMs, long earlierMs) {
-        return laterMs >= earlierMs && laterMs - earlierMs <= withinMs;
+    private void addWaiting(Waiting record, FollowerState state, KeyCall key) {
+        key.setTimer(name(state.nextNumber++), record.timestampMs() + withinMs, record);
     }
 
-    @Override
-    public void onTimer(String name, KeyContext<Object, Object, Object> key) {
-        read(key);
-        if (name.equals(DEADLINE)) {
-            key.emit(Objects.requireNonNull(
-                    Field.of(waiting.remove(0).value, values).get()));
-        } else {
-            followerMs = NONE;
-        }
-        write(key);
+    private static String name(long number) {
+        return number == 0 ? DEADLINE : DEADLINE + " " + (number + 1);
     }
 
-    private void read(KeyContext<Object, Object, Object> key) {
-        waiting.clear();
-        followerMs = NONE;
-        if (key.state() instanceof byte[] stored) {
-            ByteBuffer from = ByteBuffer.wrap(stored);
-            followerMs = from.getLong();
-            while (from.hasRemaining()) {
-                waiting.add(new Waiting(from.getLong(), Objects.requireNonNull(StoredRow.readSized(from))));
+    /** A follower that is on time follows all waiting records, so each of them is visited once. */
+    private static void cancelFollowed(long followerMs, FollowerState state, KeyCall key) {
+        for (long number = state.firstNumber; number < state.nextNumber; number++) {
+            Timer timer = key.findTimer(name(number));
+            if (timer != null
+                    && Objects.requireNonNull(timer.record()).timestampMs() <= followerMs
+                    && followerMs <= timer.time().toEpochMilli()) {
+                key.cancelTimer(timer.name());
             }
         }
     }
 
-    private void write(KeyContext<Object, Object, Object> key) {
-        setTimer(key, DEADLINE, waiting.isEmpty() ? NONE : waiting.get(0).timestampMs);
-        setTimer(key, CLEANUP, followerMs);
-        buffer.clear();
-        buffer.writeLong(followerMs);
-        for (Waiting each : waiting) {
-            buffer.writeLong(each.timestampMs);
-            StoredRow.writeSized(each.value, buffer);
+    @Override
+    public void onTimer(Timer timer, KeyCall key) {
+        FollowerState state = new FollowerState(key.state(), withinMs);
+        if (timer.name().equals(CLEANUP)) {
+            cleanUp(state, key);
+        } else {
+            // The timer of an earlier version stands for the first record in the state.
+            Waiting due = timer.record() != null ? timer.record() : state.formerlyWaiting.removeFirst();
+            key.emit(Objects.requireNonNull(Field.of(due.value(), values).get()));
         }
-        key.setState(waiting.isEmpty() && followerMs == NONE ? null : Arrays.copyOf(buffer.array(), buffer.size()));
+        state.formerlyWaiting.forEach(record -> addWaiting(record, state, key));
+        write(state, key);
     }
 
-    private void setTimer(KeyContext<Object, Object, Object> key, String name, long fromMs) {
-        if (fromMs == NONE) {
-            key.cancelTimer(name);
-        } else {
-            key.setTimer(name, Instant.ofEpochMilli(fromMs + withinMs));
+    private void cleanUp(FollowerState state, KeyCall key) {
+        long nowMs = key.eventTime().toEpochMilli();
+        long readMs = key.hasInputEnded() ? Long.MAX_VALUE : clock.othersReadMs();
+        onForgotten(state.forget(endMs -> endMs + withinMs <= nowMs && endMs < readMs));
+        long endMs = state.oldestEndMs();
+        if (endMs != FollowerState.NONE) {
+            // While the other input is behind, the intervals double.
+            long nextMs = endMs + withinMs > nowMs ? endMs + withinMs : nowMs + (nowMs - endMs) + 1;
+            key.setTimer(CLEANUP, Instant.ofEpochMilli(nextMs));
         }
+    }
+
+    private void onForgotten(long followerMs) {
+        forgottenMs = Math.max(forgottenMs, followerMs);
+    }
+
+    private static void write(FollowerState state, KeyCall key) {
+        while (state.firstNumber < state.nextNumber && key.findTimer(name(state.firstNumber)) == null) {
+            state.firstNumber++;
+        }
+        while (state.firstNumber < state.nextNumber && key.findTimer(name(state.nextNumber - 1)) == null) {
+            state.nextNumber--;
+        }
+        key.setState(state.toBytes());
+    }
+
+    @Override
+    public boolean suffersFromLate(Field value, long timestampMs) {
+        return value.isNull() || timestampMs <= forgottenMs;
+    }
+
+    @Override
+    public boolean hasResult(Timer timer) {
+        return !timer.name().equals(CLEANUP);
+    }
+
+    @Override
+    public boolean mayRepeatTimers() {
+        return false;
     }
 }

@@ -1,7 +1,7 @@
 package io.splashdam.streams.engine.timer;
 
 import io.splashdam.streams.engine.operator.Field;
-import io.splashdam.streams.kstream.KeyContext;
+import io.splashdam.streams.engine.timer.KeyTimers.Timer;
 import java.time.Instant;
 import java.util.Objects;
 
@@ -10,7 +10,7 @@ public record Silence(long durationMs) implements KeyFunction {
     private static final String TIMER = "silence";
 
     @Override
-    public void onRecord(Field value, boolean isLate, KeyContext<Object, Object, Object> key) {
+    public void onRecord(Field value, boolean isLate, KeyCall key) {
         Instant end = key.eventTime().plusMillis(durationMs);
         Instant pending = key.timer(TIMER);
         // Only a late record may not be the last one. The timer alone cannot show that, because the duration may have
@@ -22,8 +22,13 @@ public record Silence(long durationMs) implements KeyFunction {
     }
 
     @Override
-    public void onTimer(String name, KeyContext<Object, Object, Object> key) {
+    public void onTimer(Timer timer, KeyCall key) {
         key.emit(Objects.requireNonNull(key.state()));
         key.setState(null);
+    }
+
+    @Override
+    public boolean hasResult(Timer timer) {
+        return true;
     }
 }

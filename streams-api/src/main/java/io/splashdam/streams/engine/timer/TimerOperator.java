@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.timer;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
@@ -17,6 +18,7 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.TimerClock;
 import io.splashdam.streams.engine.timer.KeyTimers.Clock;
+import io.splashdam.streams.engine.timer.KeyTimers.Timer;
 import io.splashdam.streams.engine.topology.KeyLayout;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import io.splashdam.streams.engine.watermark.OperatorTimes;
@@ -28,14 +30,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes records and timers to a {@link KeyFunction} in the order of their event times (ADR 228). A record is due when no older record can arrive,
- * and a timer when no record of its own time can arrive either. The holds of the inputs decide that, so a sorted backlog never enters the queue.
+ * and a timer when no record of its own time can arrive either. The {@link TimerClock} and the holds of the inputs decide that, so a sorted
+ * backlog never enters the queue.
  *
  * <p>Owned by the task's thread.
  */
 public final class TimerOperator implements Operator {
     public static final KeyLayout QUEUE_KEYS = KeyLayout.between(DueQueue.KEY_AT, 0);
 
-    /** How often due wall-clock timers check whether the backlog of the start has been processed. */
+    /** Limits the entries that a count of the waiting results reads, because many may have none. */
+    private static final int MAX_COUNTED_ENTRIES = 20_000;
+
+    /** How often due wall-clock timers check whether the input has been read up to their time. */
     private static final long BACKLOG_CHECK_MS = 100;
 
     /** The numbers of queued records begin at the wall-clock time with this shift, so that they follow those of earlier runs. */
@@ -63,14 +69,33 @@ public final class TimerOperator implements Operator {
     /** True while due entries are being passed, or a postponed step is going to pass them. */
     private boolean isReleasing;
 
+    private End end = End.NONE;
+
     private Punctuations.@Nullable Scheduled wakeup;
     private long wakeupMs = DueQueue.NEVER;
 
+    /** Says what the end of the input is releasing. */
+    private enum End {
+        NONE,
+        RECORDS,
+        TIMERS
+    }
+
     /**
      * @param name begins the names of the stores
-     * @param acceptsNull true if records without a value are passed to the function
+     * @param passesAtOnce true if only timers wait for older records
+     * @param followers the node of the only records that can prevent a timer, or null if each record can. These records have no values
      */
-    public record Config(String name, long graceMs, boolean acceptsNull) {
+    public record Config(
+            String name,
+            long graceMs,
+            boolean passesAtOnce,
+            @Nullable String followers) {
+        /** Returns true if records without a value are passed to the function. */
+        boolean acceptsNull() {
+            return followers != null;
+        }
+
         public String stateStore() {
             return name + "-state";
         }
@@ -100,7 +125,8 @@ public final class TimerOperator implements Operator {
         progress.keepTime(config.stateStore(), () -> streamTimeMs, this::advanceTo);
         String stored = progress.storedName(config.stateStore());
         progress.operatorTimes().keepAside(stored + OperatorTimes.EMITTED, () -> calledUpToMs, this::noteCall);
-        timerClock.connect(this::nextEffectMs, progress.operatorTimes(), stored, context.partition());
+        String refuting = Objects.requireNonNullElse(config.followers(), context.name());
+        timerClock.connect(this::nextEffectMs, refuting, progress.operatorTimes(), stored, context.partition());
         context.postponedSteps().onResume(this::runStep);
         // An earlier run may have left timers.
         wakeUpAt(progress.wallClockMs());
@@ -117,7 +143,8 @@ public final class TimerOperator implements Operator {
         observe(in.timestampMs());
         release();
         byte[] key = in.key().toArray(stores.keys, buffer);
-        if (in.timestampMs() > dueMs() || isReleasing) {
+        boolean isDue = in.timestampMs() <= dueMs();
+        if (config.passesAtOnce() ? isDue && isReleasing : !isDue || isReleasing || timerClock.awaitsOlderRecords()) {
             enqueue(key, in);
         } else {
             callWithRecord(key, in);
@@ -126,14 +153,14 @@ public final class TimerOperator implements Operator {
     }
 
     private void observe(long timestampMs) {
-        streamTimeMs = clock.after(streamTimeMs, timestampMs);
-        long nowMs = progress.wallClockMs();
-        // A producer's clock that is ahead must not fire timers early. The clock of a test driver is unrelated to the
-        // timestamps.
-        if (timestampMs <= nowMs || context.commitsEachRecord()) {
-            timerClock.onRecord(timestampMs, nowMs);
+        if (context.commitsEachRecord()) {
+            timerClock.onRecordOfTest(timestampMs, progress.wallClockMs());
         } else {
-            timerClock.onRecord(nowMs, nowMs);
+            timerClock.onRecord(timestampMs, progress.wallClockMs());
+        }
+        streamTimeMs = clock.after(streamTimeMs, timestampMs);
+        if (timestampMs < dueMs()) {
+            timerClock.onOlderRecord();
         }
     }
 
@@ -151,8 +178,10 @@ public final class TimerOperator implements Operator {
         long earlierCallMs = calledUpToMs;
         boolean isLate = row.timestampMs() < earlierCallMs;
         call(key, row, call -> function.onRecord(row.value(), isLate, call));
-        noteCall(row.timestampMs());
-        if (isLate) {
+        if (!config.passesAtOnce()) {
+            noteCall(row.timestampMs());
+        }
+        if (isLate && function.suffersFromLate(row.value(), row.timestampMs())) {
             context.drops()
                     .addAfterResult(
                             row,
@@ -163,7 +192,7 @@ public final class TimerOperator implements Operator {
     }
 
     private void call(byte[] key, Row row, Consumer<KeyCall> method) {
-        KeyCall call = new KeyCall(stores, key, row, progress.wallClockMs());
+        KeyCall call = new KeyCall(stores, key, row, progress.wallClockMs(), end != End.NONE);
         method.accept(call);
         call.apply(output);
         wakeUpAt(stores.byWallClock.firstMs());
@@ -208,20 +237,38 @@ public final class TimerOperator implements Operator {
         return onWatermark(timeMs);
     }
 
-    /** Fires the timers that exist now. Those that they set for later times stay, so that a periodic timer cannot prevent the end. */
+    /** Passes the queued records, and then fires the timers. Those that these set for later times stay, so that a periodic timer cannot prevent the end. */
     @Override
     public boolean endInput() {
-        long lastMs = stores.lastEventTimeMs();
-        return lastMs >= 0 && onWatermark(lastMs + config.graceMs() + 1);
+        timerClock.endInput();
+        end = End.RECORDS;
+        return release() || isReleasing;
+    }
+
+    /** Returns true if an entry is due. At the end of the input, it advances the time to the entries that are left. */
+    private boolean hasDue() {
+        while (end != End.NONE && nextEffectMs() > streamTimeMs) {
+            long lastMs = end == End.RECORDS ? stores.byEventTime.lastMs(entry -> !DueQueue.isTimer(entry)) : -1;
+            if (lastMs < 0 && (end == End.RECORDS || !function.mayRepeatTimers())) {
+                end = End.TIMERS;
+                lastMs = stores.lastEventTimeMs();
+            }
+            if (lastMs < 0) {
+                end = End.NONE;
+            } else {
+                advanceTo(lastMs + config.graceMs() + 1);
+            }
+        }
+        return nextEffectMs() <= streamTimeMs && !timerClock.awaitsOlderRecords();
     }
 
     /** Passes the due entries, and leaves the rest to a postponed step if there are many. Returns true if there were any. */
     private boolean release() {
-        if (isReleasing || nextEffectMs() > streamTimeMs) {
+        if (isReleasing || !hasDue()) {
             return false;
         }
         isReleasing = true;
-        for (int calls = 0; nextEffectMs() <= streamTimeMs; calls++) {
+        for (int calls = 0; hasDue(); calls++) {
             if (isStepOver(calls)) {
                 context.postponedSteps().add(this::runStep);
                 return true;
@@ -247,12 +294,12 @@ public final class TimerOperator implements Operator {
     }
 
     private void releaseFirst(byte[] entry) {
-        byte[] key = DueQueue.key(entry);
         if (DueQueue.isTimer(entry)) {
             noteCall(DueQueue.timeMs(entry) + 1);
-            fire(key, Clock.EVENT_TIME, DueQueue.timeMs(entry));
+            fire(entry, DueQueue.timeMs(entry));
             return;
         }
+        byte[] key = DueQueue.key(entry);
         BufferedChange queued = BufferedChange.read(stores.byEventTime.value(entry), config.queueStore());
         stores.byEventTime.delete(entry);
         Field value = Field.of(queued.value(), values);
@@ -276,22 +323,32 @@ public final class TimerOperator implements Operator {
         }
     }
 
-    /** Removes the first timer of a key before its function is called, so that an exception handler can skip it. */
-    private void fire(byte[] key, Clock ofTimer, long timestampMs) {
-        KeyTimers timers = stores.timers(key);
-        KeyTimers.Timer timer = Objects.requireNonNull(timers.first(ofTimer));
-        stores.replaceTimers(key, timers, timers.without(timer.name()));
+    /** Removes a timer before its function is called, so that an exception handler can skip it. */
+    private void fire(byte[] entry, long timestampMs) {
+        byte[] key = DueQueue.key(entry);
+        Timer timer = stores.takeTimer(entry);
         Row row = new Row(Field.of(key, stores.keys), Field.NULL, timestampMs, List.of(), null);
         // Unlike the event time of a wall-clock timer, its own time is the same in each attempt.
         Row due = new Row(row.key(), Field.NULL, timer.time().toEpochMilli(), List.of(), null);
-        runFor(due, () -> call(key, row, call -> function.onTimer(timer.name(), call)));
+        runFor(due, () -> call(key, row, call -> function.onTimer(timer, call)));
     }
 
     @Override
     public void countWaiting(WaitingCount count) {
-        for (byte[] entry : stores.byEventTime.firstEntries()) {
-            if (!DueQueue.isTimer(entry) && !count.add(1, DueQueue.timeMs(entry) + config.graceMs())) {
-                return;
+        try (StateCursor cursor = stores.byEventTime.entries()) {
+            for (int entries = 0; !count.hasMore() && cursor.next(); entries++) {
+                byte[] entry = cursor.key();
+                if (entries == MAX_COUNTED_ENTRIES) {
+                    count.leaveOutRest();
+                } else if (DueQueue.isTimer(entry)) {
+                    stores.timersOf(entry).stream()
+                            .filter(timer -> timer.clock() == Clock.EVENT_TIME && function.hasResult(timer))
+                            .forEach(timer -> count.add(1, timer.time().toEpochMilli() + config.graceMs() + 1));
+                } else if (BufferedChange.read(cursor.value(), config.queueStore())
+                                .value()
+                        != null) {
+                    count.add(1, DueQueue.timeMs(entry) + config.graceMs());
+                }
             }
         }
     }
@@ -315,15 +372,12 @@ public final class TimerOperator implements Operator {
 
     private void onWallClock(long nowMs) {
         cancelWakeup();
-        if (stores.byWallClock.firstMs() <= nowMs && (isReleasing || !timerClock.hasPassedBacklog(nowMs))) {
-            wakeUpAt(nowMs + BACKLOG_CHECK_MS);
-            return;
-        }
-        for (int calls = 0; !isStepOver(calls) && stores.byWallClock.firstMs() <= nowMs; calls++) {
-            byte[] key = DueQueue.key(Objects.requireNonNull(stores.byWallClock.first()));
-            fire(key, Clock.WALL_CLOCK, Math.max(0, Math.max(dueMs(), calledUpToMs)));
+        long dueMs = isReleasing ? TaskProgress.NONE : timerClock.wallClockDueMs(nowMs);
+        for (int calls = 0; !isStepOver(calls) && stores.byWallClock.firstMs() <= dueMs; calls++) {
+            fire(Objects.requireNonNull(stores.byWallClock.first()), Math.max(0, Math.max(dueMs(), calledUpToMs)));
             release();
         }
-        wakeUpAt(stores.byWallClock.firstMs());
+        long firstMs = stores.byWallClock.firstMs();
+        wakeUpAt(firstMs > dueMs && firstMs <= nowMs ? nowMs + BACKLOG_CHECK_MS : firstMs);
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Implements the operator with state and timers for each key, and the two operators on top of it (ADR 228).
+ * Implements the operator with state and timers for each key, and the two operators on top of it (ADRs 228 and 261).
  *
  * <pre>
  *   record ─► due? ─ yes ──────────────────────┐

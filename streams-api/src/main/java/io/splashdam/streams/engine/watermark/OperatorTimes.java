@@ -37,6 +37,12 @@ public final class OperatorTimes {
     /** Follows the name of a store in the name of the event time to which the wall clock has advanced its timers. */
     public static final String BY_CLOCK = " by clock";
 
+    /** Follows the name of a store in the name of a mark that its timers wait for the rest of a batch of older records. */
+    public static final String OLDER = " older";
+
+    /** Follows the name of a store in the name of the time of the newest follower that it has removed. */
+    public static final String FORGOTTEN = " forgotten";
+
     /** Follows the name of a store in the name of the time up to which it has closed windows that have no grace period. */
     public static final String CLOSED = " closed";
 
@@ -84,7 +90,8 @@ public final class OperatorTimes {
     /** Returns the entries that the operators of a store may have. */
     public static List<String> entries(String store) {
         return Stream.concat(
-                        Stream.of(store + EMITTED, store + LAG, store + BY_CLOCK, store + CLOSED),
+                        Stream.of(EMITTED, LAG, BY_CLOCK, OLDER, FORGOTTEN, CLOSED)
+                                .map(suffix -> store + suffix),
                         Stream.of(store, store + POSTPONED, store + JOINED).flatMap(OperatorTimes::ofEachOperator))
                 .map(OperatorTimes::entry)
                 .toList();

@@ -129,6 +129,10 @@ public final class SimulatedThread {
         engine.punctuate(ports.clock().millis());
     }
 
+    public ApplicationClock applicationClock() {
+        return config.applicationClock();
+    }
+
     private static TaskRegistry registry(TaskEngine engine) {
         try {
             return (TaskRegistry)

@@ -31,6 +31,7 @@ final class Deployment {
     private SimulatedThread.Application application;
     private final SimulatedLog log;
     private final OpenCalls calls;
+    private boolean isService = true;
     private final Random random;
     private final InstantSource clock;
     private final int bufferBytes;
@@ -115,6 +116,11 @@ final class Deployment {
         unassigned.removeIf(task -> random.nextBoolean() && assign(task, anyInstance()));
     }
 
+    /** @param isOn false for bounded runs, in which the wall clock fires no timers */
+    void setService(boolean isOn) {
+        isService = isOn;
+    }
+
     private void start(Instance instance) {
         Trace.print("%s: instance %s starts", application.id(), instances.indexOf(instance));
         instance.source = log.source(ProcessingGuarantee.EXACTLY_ONCE);
@@ -134,6 +140,7 @@ final class Deployment {
                         instance.backgroundJobs::add,
                         clock,
                         calls::endSome));
+        instance.thread.applicationClock().setInput(() -> true, () -> isService);
         if (isLocal()) {
             instance.thread.startGroup(instances.indexOf(instance));
         } else {

@@ -52,6 +52,11 @@ record InputShape(Order order, long epochMs, long waitMs) {
         return new InputShape(Order.OF_POSITIONS, epochMs(random, nowMs), 100);
     }
 
+    /** Returns sorted input of last year for {@link Deliveries}. */
+    static InputShape ofDeliveries(long nowMs) {
+        return new InputShape(Order.OF_POSITIONS, nowMs - YEAR_MS, InputWait.AUTOMATIC);
+    }
+
     private static long epochMs(Random random, long nowMs) {
         return nowMs - (random.nextBoolean() ? SPAN_MS : YEAR_MS);
     }

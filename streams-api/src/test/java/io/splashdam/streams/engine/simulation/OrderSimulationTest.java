@@ -86,6 +86,17 @@ class OrderSimulationTest {
     }
 
     @Test
+    void timersWaitForInputThatArrivesInBatches() {
+        run(Simulation.FIRST_SEED_OF_DELIVERIES, 8);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyTimersWaitForInputThatArrivesInBatches() {
+        run(Simulation.FIRST_SEED_OF_DELIVERIES, SOAK_SEEDS / 4);
+    }
+
+    @Test
     void undeclaredChainsLoseNoRecord() {
         run(Simulation.FIRST_SEED_OF_CHAINS, FEW_SEEDS);
     }
@@ -194,7 +205,9 @@ class OrderSimulationTest {
                 410_002_877,
                 410_005_906,
                 420_000_216,
-                420_002_906
+                420_002_906,
+                440_000_076,
+                440_000_410
             })
     void seedThatHasFailedInTheSoak(long seed) {
         run(seed, 1);

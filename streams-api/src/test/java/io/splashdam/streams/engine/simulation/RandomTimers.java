@@ -39,13 +39,27 @@ final class RandomTimers {
     private final boolean hasWindows;
     private final boolean regroups;
 
+    /** Multiplies all times. */
+    private final int scale;
+
     RandomTimers(Random random, InputShape shape) {
+        this(random, shape, true, 1);
+    }
+
+    /** Returns a generator for {@link Deliveries}. Before a freeze, records are so far apart that the wall clock passes none in a pause. */
+    static RandomTimers forDeliveries(Random random, Deliveries.Kind kind, long nowMs) {
+        return new RandomTimers(
+                random, InputShape.ofDeliveries(nowMs), false, kind == Deliveries.Kind.FREEZE ? 100 : 1);
+    }
+
+    private RandomTimers(Random random, InputShape shape, boolean mayHaveWindows, int scale) {
+        this.scale = scale;
         this.random = random;
         this.shape = shape;
         this.partitions = 1 + random.nextInt(4);
-        this.durationMs = 100L << random.nextInt(5);
-        this.hasWatermarks = random.nextInt(5) == 0;
-        this.hasWindows = random.nextBoolean();
+        this.durationMs = scale * 100L << random.nextInt(5);
+        this.hasWatermarks = random.nextInt(5) == 0 && mayHaveWindows;
+        this.hasWindows = random.nextBoolean() && mayHaveWindows;
         this.regroups = random.nextBoolean();
     }
 
@@ -72,6 +86,9 @@ final class RandomTimers {
 
         boolean isLive = random.nextBoolean();
         List<SourceRecord> input = new ArrayList<>(RandomInput.of(pipeline, random, isLive, 0, shape.epochMs()));
+        if (scale > 1) {
+            input.replaceAll(this::scaled);
+        }
         List<Message> records = grouped("in", input);
         List<Message> fired = switch (kind) {
             case 0 -> silences(records);
@@ -92,6 +109,17 @@ final class RandomTimers {
                 new Results(Map.of("results", expected.sorted().toList())));
     }
 
+    private SourceRecord scaled(SourceRecord record) {
+        Message message = record.message();
+        long timeMs = shape.epochMs() + scale * (message.timestampMs() - shape.epochMs());
+        return new SourceRecord(record.partition(), timeMs, Message.of(timeMs, message.keyText(), message.valueText()));
+    }
+
+    /** Returns a key of a partition that has no results. */
+    static String markOf(int partition, Pipeline pipeline) {
+        return RandomHolds.keyOf(MARK, partition, pipeline.partitionCount("in"));
+    }
+
     private KGroupedStream<String, String> input(String topic) {
         pipeline.inputs().put(topic, Pipeline.Kind.STREAM);
         pipeline.partitions().put(topic, partitions);
@@ -103,7 +131,7 @@ final class RandomTimers {
         return regroups ? stream.groupBy((key, value) -> groupOf(key)) : stream.groupByKey();
     }
 
-    private String groupOf(String key) {
+    String groupOf(String key) {
         return regroups && !key.startsWith(MARK) ? "group" + Values.hash(key, 0, 3) : key;
     }
 
@@ -129,7 +157,7 @@ final class RandomTimers {
         long timeMs = shape.epochMs() + InputShape.SPAN_MS;
         for (String topic : pipeline.inputs().keySet()) {
             for (int number = 0; number < partitions; number++) {
-                Message mark = Message.of(timeMs, RandomHolds.keyOf(MARK, number, partitions), MARK);
+                Message mark = Message.of(timeMs, markOf(number, pipeline), MARK);
                 input.add(new SourceRecord(new TopicPartition(topic, number), timeMs, mark));
             }
         }

@@ -56,6 +56,9 @@ final class Simulation {
     /** The million seeds from this one have {@link RandomTimers}. */
     static final long FIRST_SEED_OF_TIMERS = 430_000_000;
 
+    /** The million seeds from this one have {@link RandomTimers} with each kind of {@link Deliveries} in turn. */
+    static final long FIRST_SEED_OF_DELIVERIES = 440_000_000;
+
     /** The million seeds from this one are those of {@link RandomSwitch}. */
     static final long FIRST_SEED_OF_SWITCHES = 600_000_000;
 
@@ -101,7 +104,14 @@ final class Simulation {
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
         hasSnapshots = isAmong(seed, FIRST_SEED_OF_SNAPSHOTS);
         boolean hasStops = isAmong(seed, FIRST_SEED_OF_STOPS);
-        if (hasSnapshots) {
+        Deliveries.Kind delivery = isAmong(seed, FIRST_SEED_OF_DELIVERIES)
+                ? Deliveries.Kind.values()[(int) (seed % Deliveries.Kind.values().length)]
+                : null;
+        RandomTimers delivered = delivery == null ? null : RandomTimers.forDeliveries(random, delivery, nowMs);
+        if (delivered != null) {
+            scenario = delivered.scenario();
+            scenario.pipeline().description().add(delivery.name());
+        } else if (hasSnapshots) {
             // A snapshot promises the results of a backlog.
             InputShape shape = InputShape.ofSnapshots(random, nowMs);
             scenario = first(() -> scenarioWithInputHolds(clock, shape), each -> !each.isLive());
@@ -143,7 +153,10 @@ final class Simulation {
         }
         Serde<String> values = seed < 0 ? new KeptText() : Serdes.String();
         pipeline = scenario.pipeline();
-        faultInterval = arrivesUnsorted ? 0 : random.nextInt(4) * 6;
+        // The time of a stop counts, so an instance that starts after a freeze need not wait.
+        faultInterval = arrivesUnsorted || delivery == Deliveries.Kind.FREEZE
+                ? 0
+                : random.nextInt(4) * (delivery == null ? 6 : 60);
         markerSlowness = 1 + random.nextInt(4);
         log = new SimulatedLog(random, random.nextInt(3) > 0);
         pipeline.partitions().forEach((topic, count) -> log.createTopicIfAbsent(topic, count, Map.of()));
@@ -156,7 +169,9 @@ final class Simulation {
                 .forEach(unstarted::add);
         deployments.removeAll(unstarted);
         followAnnouncements();
-        if (hasSnapshots) {
+        if (delivered != null) {
+            disruption = new Deliveries(delivery, scenario, delivered::groupOf, log, deployments, random);
+        } else if (hasSnapshots) {
             disruption = new SnapshotSource(scenario, log, random, clock, paths);
         } else {
             disruption =
@@ -232,7 +247,7 @@ final class Simulation {
     }
 
     private void runWithFaults() {
-        List<SourceRecord> input = hasSnapshots ? List.of() : scenario.input();
+        List<SourceRecord> input = hasSnapshots || disruption instanceof Deliveries ? List.of() : scenario.input();
         Deque<SourceRecord> left = new ArrayDeque<>(input);
         if (arrivesUnsorted) {
             for (int steps = 0; steps < START_STEPS; steps++) {

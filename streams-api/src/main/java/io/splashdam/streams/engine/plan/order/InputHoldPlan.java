@@ -36,7 +36,10 @@ public final class InputHoldPlan {
 
     private final Set<Node> beforeTimedOutput;
 
-    /** The nodes whose records reach windows without passing timers. Unlike windows, timers wait for no partition that is quiet. */
+    /**
+     * The nodes whose records reach windows without passing timers. Unlike windows, timers wait for no partition that is quiet. Neither does a
+     * versioned table before timers or final results, because its hold would reach them.
+     */
     private final Set<Node> beforeWindows;
 
     InputHoldPlan(PipelineGraph graph, Observers observers) {
@@ -47,9 +50,6 @@ public final class InputHoldPlan {
             Reachable.from(List.of(last), this::withSameTimestamps)
                     .forEach(node -> graceMs.merge(node, ofLastMs, Math::min));
         }
-        this.beforeWindows = Reachable.from(
-                closing,
-                node -> OperatorKind.TIMERS.is(observers.node(node)) ? Stream.empty() : withSameTimestamps(node));
         waiting.addAll(closing);
         if (!graceMs.isEmpty()) {
             waiting.addAll(behindHolders(graph));
@@ -57,6 +57,17 @@ public final class InputHoldPlan {
         this.beforeTimedOutput = Reachable.from(
                 waiting.stream().filter(this::hasTimedOutput).toList(),
                 node -> Stream.concat(withSameTimestamps(node), observers.writersOfStores(node)));
+        this.beforeWindows = Reachable.from(
+                closing.stream()
+                        .filter(node -> !(hasOnlyHistory(node) && beforeTimedOutput.contains(node)))
+                        .toList(),
+                node -> OperatorKind.TIMERS.is(observers.node(node)) ? Stream.empty() : withSameTimestamps(node));
+    }
+
+    private boolean hasOnlyHistory(Node node) {
+        List<StoreSpec> stores = storesWithTime(node).toList();
+        return !stores.isEmpty()
+                && stores.stream().allMatch(store -> store.shape().kind() == StoreShape.Kind.VERSIONED);
     }
 
     /** Returns true for the DSL's operators with windows, sessions, versions or timers, and for those that wait until they close. */

@@ -1,0 +1,49 @@
+package io.splashdam.streams.engine.plan.order;
+
+import io.splashdam.streams.engine.topology.ProcessorNode;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.TopologyNode;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Lists the inputs of an operator with timers that can be at different times (ADR 261). An input is the list of the topics of one source. Tables
+ * do not count, because their rows say nothing about how far they are complete. Immutable.
+ *
+ * @param refuting the inputs whose records can prevent a timer
+ */
+public record TimerInputs(List<List<String>> refuting, List<List<String>> others) {
+    /** Stands for an operator with a single input. Each of its records shows how far that input has been read. */
+    public static final TimerInputs NONE = new TimerInputs(List.of(), List.of());
+
+    /** @param refutingNode the operator, or the node through which it gets the records that can prevent a timer */
+    public static TimerInputs of(ProcessorTopology topology, String operator, String refutingNode) {
+        if (before(topology, operator, node -> false).size() <= 1) {
+            return NONE;
+        }
+        // A processor may set any timestamp.
+        Predicate<TopologyNode> isCustom = node ->
+                node instanceof ProcessorNode processor && processor.operator().isCustom();
+        List<List<String>> refuting = before(topology, refutingNode, isCustom);
+        return new TimerInputs(
+                refuting,
+                before(topology, operator, isCustom).stream()
+                        .filter(input -> !refuting.contains(input))
+                        .toList());
+    }
+
+    private static List<List<String>> before(
+            ProcessorTopology topology, String node, Predicate<TopologyNode> isBoundary) {
+        Upstream upstream = new Upstream(topology);
+        return upstream.upTo(List.of(upstream.node(node)), isBoundary)
+                .flatMap(each -> each instanceof SourceNode source ? Stream.of(source) : Stream.empty())
+                .filter(source -> source.topics().stream().noneMatch(topology::isRepartition))
+                .filter(source -> topology.subTopologies().stream()
+                        .noneMatch(each -> each.sources().contains(source) && topology.isReadAsTable(each, source)))
+                .map(source -> List.copyOf(source.topics()))
+                .filter(topics -> !topics.isEmpty())
+                .toList();
+    }
+}
