@@ -34,7 +34,8 @@ public record ApplicationState(
     public static final String DEAD_LETTER_CAUSE = "dead_letter";
 
     /** The causes whose records are not lost. */
-    public static final Set<String> SAVED_CAUSES = Set.of(DEAD_LETTER_CAUSE, "saved_late");
+    public static final Set<String> SAVED_CAUSES =
+            Set.of(DEAD_LETTER_CAUSE, "saved_late", "late_for_table", "late_for_result");
 
     public static final double BOTTLENECK_THREADS = 0.5;
     private static final long BOTTLENECK_LAG_MS = 500;

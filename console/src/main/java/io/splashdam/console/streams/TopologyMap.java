@@ -49,6 +49,7 @@ final class TopologyMap {
             double lagMs,
             long stateBytes,
             long dropped,
+            long waiting,
             boolean isBottleneck,
             boolean isStuck,
             Spot at) {}
@@ -117,11 +118,13 @@ final class TopologyMap {
         boolean isPart = !id.equals(first.id());
         double busy = 0;
         long dropped = 0;
+        long waiting = 0;
         Set<String> stores = new HashSet<>();
         for (Step step : steps) {
             ApplicationState.Load load = application.load(step);
             busy += value(Metric.STEP_BUSY, step, load.busy());
             for (InstanceReport.Operator operator : load.operators()) {
+                waiting += operator.waitingResults().count();
                 for (Map.Entry<String, Long> cause : operator.dropped().entrySet()) {
                     dropped += ApplicationState.SAVED_CAUSES.contains(cause.getKey()) ? 0 : cause.getValue();
                 }
@@ -142,6 +145,7 @@ final class TopologyMap {
                         .mapToLong(store -> storeBytes.getOrDefault(store, 0L))
                         .sum(),
                 dropped,
+                waiting,
                 isBottleneck,
                 bottleneck != null
                         && isBottleneck

@@ -104,12 +104,12 @@ function Link({ spots, from, to }) {
 const toneOf = card => card.isStuck || (card.method === 'dead letter topic' && card.rate > 0) ? 'bad' : card.isBottleneck ? 'slow' : ''
 
 function Card({ isChosen, onClick, ...card }) {
-  const { name, method, line, at, busy, lagMs, stateBytes, dropped } = card
+  const { name, method, line, at, busy, lagMs, stateBytes, dropped, waiting } = card
   const isTopic = card.subTopology < 0
   // The level of a backlog is logarithmic: empty at one second, full at one day.
   const level = lagMs > 1000 && Math.min(1, Math.log(lagMs / 1000) / Math.log(86_400))
   const load = card.isStuck ? 'stuck' : busy != null && (!isTopic || card.isBottleneck) && `${percent(busy)} busy`
-  const note = dropped > 0 ? `${rough(dropped)} dropped` : stateBytes > 0 && bytes(stateBytes)
+  const note = dropped > 0 ? `${rough(dropped)} dropped` : waiting > 0 ? `${rough(waiting)} waiting` : stateBytes > 0 && bytes(stateBytes)
   return html`<button class="box ${isTopic ? 'round' : ''} ${toneOf(card)}" aria-pressed=${isChosen} title="${name} ${line}" onClick=${onClick}
     style=${rectangle(at.x - WIDTH / 2, at.y - HEIGHT / 2, WIDTH, HEIGHT)}>
     ${level && html`<svg class="pool" viewBox="0 0 146 78" aria-hidden="true">

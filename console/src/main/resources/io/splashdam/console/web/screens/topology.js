@@ -45,7 +45,8 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
   const showsTime = !makesCalls && (diagnosis || step.msHistory.values.some(ms => ms >= 0.2) && !topic)
   const shownTopic = step.method === 'repartition' || !topic ? inputs[0]?.topic : topic
   // Generated names are long. The screen of the stores lists the others too.
-  const [store] = stores.toSorted((a, b) => a.length - b.length)
+  const [shortest] = stores.toSorted((a, b) => a.length - b.length)
+  const store = step.method === 'notFollowedBy' ? stores.find(name => name.endsWith('-timers')) : shortest
   return html`<aside class=${diagnosis && 'slow'}>
     ${isChosen && html`<button class="close" aria-label="Close" onClick=${() => setParams({ step: null })}>✕</button>`}
     <h2>${step.name}</h2>
@@ -84,7 +85,8 @@ function Details({ application, isChosen, diagnosis, calls, frames, conversions,
   </aside>`
 }
 
-const labelOf = cause => ({ dead_letter: 'Dead letters', saved_late: 'Saved as late' })[cause] ?? `Dropped: ${cause.replaceAll('_', ' ')}`
+const labelOf = cause => ({ dead_letter: 'Dead letters', saved_late: 'Saved as late',
+  late_for_table: 'Joined out of order', late_for_result: 'Processed late' })[cause] ?? `Dropped: ${cause.replaceAll('_', ' ')}`
 
 function Backlog({ inputs, isWaiting }) {
   const worst = inputs.reduce((a, b) => b.lag > a.lag ? b : a)
