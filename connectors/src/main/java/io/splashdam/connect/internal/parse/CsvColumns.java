@@ -21,16 +21,14 @@ import org.jspecify.annotations.Nullable;
  * ASCII that JSON need not escape ("Connectors" in docs/internals/performance-notes.md). Immutable.
  */
 public final class CsvColumns extends AbstractList<String> {
-    private static final String NULL = "null";
-    private static final long NULL_WORD = 0x6c6c756eL;
     /** A header chooses among these separators, unless another one than the first is declared. */
     public static final String USUAL_SEPARATORS = ",;\t|";
-
-    private static final byte[] NULL = "null".getBytes(UTF_8);
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
+    private static final String NULL = "null";
+    private static final long NULL_WORD = wordAt(NULL.getBytes(UTF_8), 0);
 
     private final List<String> names;
     private final int keyColumn;

@@ -41,6 +41,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private static final int MAX_SHOWN_OFFSETS = 3;
     private static final int RUN_RECORDS = 256;
 
+    /** Timers wait twice as long for records on their way. The records of a longer poll could miss them. */
+    private static final long MAX_CURRENT_POLL_MS = 1_000;
+
     private final String applicationId;
     private final String topic;
     private final SourceConnector connector;
@@ -70,6 +73,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private volatile boolean hasCopiedExistingInput;
 
     private volatile boolean isCurrent;
+
+    /** When the first poll began whose records have not been committed. */
+    private volatile long pollingSinceMs = Long.MAX_VALUE;
 
     /** What the last poll has returned. */
     private boolean hasBacklog;
@@ -217,6 +223,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             beginSnapshot();
         }
         run = null;
+        pollingSinceMs = Math.min(pollingSinceMs, clock.millis());
         hasBacklog = open.poll(this, Math.min(settings.commitBytes(false), maxCommitBytes() - pendingBytes));
         isCurrent = isCurrent && !hasBacklog;
         hasEnded = settings.isOnce() && !hasBacklog;
@@ -240,6 +247,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     /** Called when all records that the source has passed on are committed. */
     private void onAllCommitted() {
+        pollingSinceMs = Long.MAX_VALUE;
         if (!hasBacklog) {
             hasCopiedExistingInput = true;
             isCurrent = true;
@@ -253,7 +261,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     @Override
     boolean isCurrent() {
-        return isCurrent;
+        return isCurrent && clock.millis() - MAX_CURRENT_POLL_MS <= pollingSinceMs;
     }
 
     private boolean isDue() {
