@@ -324,7 +324,7 @@ class DeadLettersIT {
         runTwoSteps(0);
         awaitLetters(1);
         CommandRun.withInput(
-                "@format=5\n",
+                "@format=6\n",
                 "produce",
                 "--bootstrap",
                 bootstrap,
@@ -333,10 +333,10 @@ class DeadLettersIT {
                 "--key-separator",
                 "=");
 
-        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 5");
+        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 6");
         assertThat(CommandRun.of("stores", "--application-id", "shop", "--bootstrap", bootstrap)
                         .err())
-                .contains("format version 5");
+                .contains("format version 6");
         awaitLetters(1);
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application refuses what a newer release has written, and leaves it as it is. */
 class NewerFormatIT {
-    private static final String[] REFUSAL = {"format version 5", "reads up to 4", "use the newer version"};
+    private static final String[] REFUSAL = {"format version 6", "reads up to 5", "use the newer version"};
 
     @TempDir
     Path temp;
@@ -73,7 +73,7 @@ class NewerFormatIT {
     @ValueSource(strings = {"app-store-definitions", "app-splashdam-reset"})
     void newerTopicIsRefused(String topic) {
         rig.create(topic);
-        rig.lines.writeByKey(topic, "@format", "5");
+        rig.lines.writeByKey(topic, "@format", "6");
 
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count))
                 .hasMessageContaining(topic)
@@ -113,7 +113,7 @@ class NewerFormatIT {
 
         var entries =
                 CompactedTopic.read(Embedded.on(rig.splashdam).unwrap(LogClient.class), "app-store-definitions", 0);
-        assertThat(entries.entrySet()).hasSizeGreaterThan(1).first().isEqualTo(Map.entry("@format", "4"));
+        assertThat(entries.entrySet()).hasSizeGreaterThan(1).first().isEqualTo(Map.entry("@format", "5"));
     }
 
     @Test
@@ -130,7 +130,7 @@ class NewerFormatIT {
     void newerOffsetIsNotOverwritten(Mode mode) throws Exception {
         var offsets = Map.of(
                 new TopicPartition("in", 0),
-                new OffsetAndMetadata(1, CommitMetadata.NONE.with("@format", 5).encode()));
+                new OffsetAndMetadata(1, CommitMetadata.NONE.with("@format", 6).encode()));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
             admin.alterConsumerGroupOffsets("app", offsets).all().get();
 

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** Reads and writes a small compacted topic with one partition, whose keys and values are text. */
@@ -17,8 +18,10 @@ public final class CompactedTopic {
     /** Follows the id of a pipeline in the name of the topic with its own records. The engine uses only partition 0 of it (ADR 222). */
     public static final String PIPELINE_SUFFIX = "-splashdam-records";
 
-    /** The key that {@link #read} adds to definitions of an earlier format. They keep it until they have been migrated. */
+    /** The key that {@link #read} adds to definitions whose stores need a migration. They keep it until they have been migrated. */
     public static final String EARLIER_FORMAT = "@earlier-format";
+
+    private static final int FIRST_UNMIGRATED_FORMAT = 4;
 
     private CompactedTopic() {}
 
@@ -34,8 +37,7 @@ public final class CompactedTopic {
         boolean hasDefinitions = !values.isEmpty() && topic.endsWith(EngineConfig.definitionsTopic(""));
         boolean isFirst = version == null && hasDefinitions;
         FormatVersion.APPLICATION.check("Topic " + topic, isFirst ? "1" : version, StartFailure::new);
-        if (hasDefinitions
-                && !String.valueOf(FormatVersion.APPLICATION.current()).equals(version)) {
+        if (hasDefinitions && Integer.parseInt(Objects.requireNonNull(version).strip()) < FIRST_UNMIGRATED_FORMAT) {
             values.put(EARLIER_FORMAT, "true");
         }
         return values;
