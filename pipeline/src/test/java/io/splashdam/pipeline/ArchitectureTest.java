@@ -28,6 +28,7 @@ class ArchitectureTest {
             "pipeline.ApplicationTotals",
             "pipeline.GroupOffsets",
             "pipeline.ManagedApplication",
+            "pipeline.PipelineVersion",
             "pipeline.RecordPaths",
             "pipeline.SerdeFormat",
             "pipeline.StoredApplication",

@@ -10,6 +10,7 @@ import io.splashdam.broker.local.GroupOffsets.Committed;
 import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.LocalException;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.log.GroupMembers;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogAdmin;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -179,6 +181,15 @@ final class EmbeddedLog implements LogClient {
     @Override
     public Runnable showPresence(String work) {
         return client.groupOffsets().showMember(LogClient.presenceGroup(work));
+    }
+
+    @Override
+    public GroupMembers membersOf(String group) {
+        var described = Broker.of(splashdam).groups().admin().describeGroups(List.of(group));
+        Set<String> clientIds = described.toCompletableFuture().join().getFirst().members().stream()
+                .map(member -> member.clientId())
+                .collect(Collectors.toSet());
+        return new GroupMembers("", clientIds, Set.of());
     }
 
     @Override

@@ -45,10 +45,13 @@ final class ShownApplication implements ApplicationPages {
 
     /**
      * An instance stays ready during later rebalances. They affect all instances at the same time, so a load balancer
-     * would have none left.
+     * would have none left. It is also ready while it waits for another version, so that a rollout goes on to stop that version.
      */
     @Override
     public Health health() {
+        if (reporter.isWaiting()) {
+            return new Health(reporter.state(), false, true, List.of(app.gate().waitReason()), Map.of());
+        }
         boolean isReady = app.hasRun() && app.state().isRunningOrRebalancing();
         return new Health(reporter.state(), app.failure() != null, isReady, problems(app), Map.of());
     }

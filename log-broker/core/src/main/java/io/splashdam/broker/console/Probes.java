@@ -22,8 +22,14 @@ final class Probes {
         if (broker != null) {
             all.add(broker);
         }
-        site.applications().forEach(application -> add("applications", application));
-        site.connectors().forEach(connector -> add("connectors", connector));
+        site.pipelines().forEach((id, condition) -> {
+            Health health = condition.get();
+            if (!health.problems().isEmpty()) {
+                add("pipelines", id, health);
+            }
+        });
+        site.applications().forEach(application -> add("applications", application.name(), application.health()));
+        site.connectors().forEach(connector -> add("connectors", connector.name(), connector.health()));
         this.pauses = site.pauseControls().stream()
                 .flatMap(control -> control.pauses().stream())
                 .toList();
@@ -40,10 +46,9 @@ final class Probes {
                 .with("reason", pause.cause());
     }
 
-    private void add(String section, Component component) {
-        Health health = component.health();
+    private void add(String section, String name, Health health) {
         all.add(health);
-        JsonObject json = new JsonObject().with("name", component.name()).with("state", health.state());
+        JsonObject json = new JsonObject().with("name", name).with("state", health.state());
         new TreeMap<>(health.numbers()).forEach(json::with);
         addReason(json, health);
         sections.computeIfAbsent(section, any -> new ArrayList<>()).add(json);

@@ -31,6 +31,7 @@ public final class Site {
     private final Map<String, ApplicationPages> applications = new ConcurrentSkipListMap<>();
     private final Map<String, ConnectorComponent> connectors = new ConcurrentSkipListMap<>();
     private final List<PauseControl> pauseControls = new CopyOnWriteArrayList<>();
+    private final Map<String, Supplier<Health>> pipelines = new ConcurrentSkipListMap<>();
     private final SourceEndpoints sources = new SourceEndpoints();
     private final PortTokens tokens = new PortTokens();
 
@@ -99,6 +100,16 @@ public final class Site {
     /** Adds a connector like {@link #addApplication}. */
     public Runnable addConnector(ConnectorComponent connector) {
         return add(connectors, connector);
+    }
+
+    /** Adds a pipeline to the probes, which show it only while it has problems. Returns an action that removes it. */
+    public Runnable addPipeline(String id, Supplier<Health> health) {
+        pipelines.put(id, health);
+        return () -> pipelines.remove(id, health);
+    }
+
+    Map<String, Supplier<Health>> pipelines() {
+        return pipelines;
     }
 
     /** Lets a source receive requests. Returns an action that removes it. */

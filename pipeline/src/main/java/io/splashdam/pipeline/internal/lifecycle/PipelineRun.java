@@ -249,6 +249,7 @@ public final class PipelineRun implements AutoCloseable {
         instance.restoreOffsets(true);
         instance.logCopy().expectPermitted();
         instance.openServers();
+        instance.awaitTurn(isService, () -> checks.code(instance));
         RescaleForThreads.apply(instance);
         checks.beforeStart(instance, isService, isSecondRun);
         instance.expectRunning();

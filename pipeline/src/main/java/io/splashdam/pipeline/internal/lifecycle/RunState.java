@@ -14,7 +14,7 @@ import java.util.Set;
 enum RunState {
     /** Nothing is open. The results can be reviewed and recalculated. */
     CREATED,
-    /** The code and the files are compared with what the results come from. A run may recalculate them. */
+    /** The process waits until no other version runs. The code and the files are then compared with what the results come from. A run may recalculate them. */
     CHECKING,
     /** Missing topics are created, the applications restore their stores, and the connectors open. No record flows. */
     OPENING,

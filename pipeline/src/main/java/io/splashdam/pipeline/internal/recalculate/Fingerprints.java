@@ -56,6 +56,10 @@ final class Fingerprints {
         });
     }
 
+    String ofAll(List<Part> parts) {
+        return hash(parts.stream().map(this::of).sorted().toList());
+    }
+
     private String ofApplication(PipelineApplication application) {
         List<String> versions = definition.settings().recalculation().versionsOf(application);
         Optional<String> code = CodeFingerprint.of(application.definition());

@@ -209,6 +209,11 @@ public final class ResultChecks {
         return false;
     }
 
+    /** Returns a hash of the code and the settings of all parts. */
+    public String code(PipelineInstance instance) {
+        return fingerprints.ofAll(instance.definition().graph().parts());
+    }
+
     /** Returns the result of the last {@link #beforeStart}. */
     public CheckedStart start() {
         return Objects.requireNonNull(start);

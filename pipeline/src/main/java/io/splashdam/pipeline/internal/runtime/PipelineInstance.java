@@ -31,6 +31,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -90,6 +91,8 @@ public final class PipelineInstance implements AutoCloseable {
 
     private final HttpServers servers = new HttpServers();
 
+    private volatile @Nullable Rollout rollout;
+    private volatile boolean hasOpened;
     private volatile boolean isClosed;
 
     private volatile Runnable afterStop = () -> {};
@@ -246,6 +249,23 @@ public final class PipelineInstance implements AutoCloseable {
         servers.open(definition, this, connection);
     }
 
+    /**
+     * Waits until no other version of the pipeline runs. Must follow {@link #openServers}, and precede the checks of the results.
+     *
+     * @param code returns a hash of the functions and settings of the parts
+     */
+    public void awaitTurn(boolean isService, Supplier<String> code) throws InterruptedException {
+        var entering = new Rollout(this, code, signals::onChange);
+        synchronized (this) {
+            expectRunning();
+            rollout = entering;
+        }
+        if (entering.awaitTurn(isService)) {
+            // The last process of the other version has copied the offsets at its stop.
+            restoreOffsets(true);
+        }
+    }
+
     /** Returns the fields with addresses for the line {@code running}, each after a space. */
     public String addresses() {
         return servers.addresses() + plugins.address();
@@ -308,6 +328,11 @@ public final class PipelineInstance implements AutoCloseable {
     public void awaitOpen() throws InterruptedException {
         awaitNamed(this::isOpen, this::starting);
         paused.onOpen();
+        hasOpened = true;
+    }
+
+    boolean hasOpened() {
+        return hasOpened;
     }
 
     boolean isOpen() {
@@ -458,7 +483,9 @@ public final class PipelineInstance implements AutoCloseable {
                         apps.size() == 1 ? "" : parts.applications().get(i) + ": ", failure);
             }
         }
+        Rollout entered = rollout;
         return Stream.of(
+                        entered == null ? null : entered.failure(),
                         plugins.failure(),
                         isClosed ? connectorFailure : connectors.failure(),
                         paused.isService() ? null : paused.failure())
@@ -522,6 +549,7 @@ public final class PipelineInstance implements AutoCloseable {
             changedKeys.close();
             afterStop.run();
             offsetCopies.save();
+            Optional.ofNullable(rollout).ifPresent(Rollout::close);
             // A log client opens its connections again if it is used after its application has closed it.
             apps.forEach(app -> app.logClient().close());
             logClient.close();

@@ -93,13 +93,23 @@ public final class StartChecks {
 
     /** Runs all checks, and then creates the missing topics. A refusal leaves the log unchanged. */
     void checkAndCreateTopics(boolean isService) {
+        create(check(isService, false));
+    }
+
+    /** Runs the checks of a service whose results do not depend on how the running version stops. Changes nothing. */
+    void checkEarly() {
+        var _ = check(true, true);
+    }
+
+    /** Returns the missing topics. */
+    private List<TopicDefinition> check(boolean isService, boolean isEarly) {
         List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
         if (!parts.plugins().isEmpty()) {
             // Unlike our own sources, plugins do not notice that an unfinished reset has emptied their topics.
             new StoredApplication(logClient, parts.id()).expectNothingPending();
         }
         try {
-            instance.apps().forEach(app -> app.check(partitionCounts(missing)));
+            instance.apps().forEach(app -> app.check(partitionCounts(missing), isEarly));
         } catch (StartFailure e) {
             if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
                 PlanPreview.throwConflicts(parts, previews(), PipelineRemedies.recalculate(isService));
@@ -107,7 +117,7 @@ public final class StartChecks {
             throw e;
         }
         new RenameCheck(parts, logClient).verify();
-        create(missing);
+        return missing;
     }
 
     /** Creates the missing topics as a start would. */

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.task;
 
+import io.splashdam.broker.console.Health;
 import io.splashdam.broker.console.PauseControl;
 import io.splashdam.broker.console.PushedReports;
 import io.splashdam.broker.console.Site;
@@ -44,6 +45,11 @@ public final class ConnectorSites {
     /** Lets the consoles continue the paused parts of the pipeline. */
     public synchronized void show(PauseControl control) {
         sites.forEach(site -> leaveSites.add(site.addPauseControl(control)));
+    }
+
+    /** Shows the condition of the whole pipeline in the probes. */
+    public synchronized void show(String pipelineId, Supplier<Health> health) {
+        sites.forEach(site -> leaveSites.add(site.addPipeline(pipelineId, health)));
     }
 
     public synchronized void show(ShownConnector shown) {

@@ -53,6 +53,7 @@ public final class AppThreads {
     // Replaced by prepare(), which resolves the source topics.
     private volatile ProcessorTopology topology;
     private final Planning planning;
+    private final VersionGate gate;
     private final AppSettings config;
     private final InstanceContext context;
     private final LogClient logClient;
@@ -84,6 +85,7 @@ public final class AppThreads {
     AppThreads(
             ProcessorTopology topology,
             Planning planning,
+            VersionGate gate,
             InstanceContext context,
             ThreadListener listener,
             StateRestoreListener restoreListener,
@@ -93,6 +95,7 @@ public final class AppThreads {
         this.monitor = new AppMonitor(context.applicationId(), context.metrics().meter(), stuck, looks, this::topology);
         this.topology = topology;
         this.planning = planning;
+        this.gate = gate;
         this.context = context;
         this.config = context.settings();
         this.logClient = context.logClient();
@@ -127,9 +130,7 @@ public final class AppThreads {
         if (offsetCopy != null) {
             offsetCopy.restore();
         }
-        if (config.isOn("create.missing.topics")) {
-            StartChecks.createMissingTopics(topology, config, logClient);
-        }
+        createMissingTopics();
         Planning.Start start = planning.examine(Map.of());
         ChangeCheck changes = start.changes();
         changes.verify();
@@ -163,14 +164,14 @@ public final class AppThreads {
                         context.clock().millis())
                 .addComparisons(changes.fills()));
         if (isInGroup) {
-            Members sharing = new Members(watch, context, opened, openStores, server);
+            Members sharing = new Members(watch, context, opened, openStores, server, gate.version());
             members = sharing;
             usePlan(watch.plan());
             for (int number = 1; number <= config.threads(); number++) {
                 threads.add(sharing.thread(number, listener));
             }
         } else {
-            election = topology.subTopologies().isEmpty() ? null : logClient.election(config.applicationId(), server);
+            election = topology.subTopologies().isEmpty() ? null : logClient.election(config.applicationId(), server, gate.version());
             threads.addAll(new StandaloneThreads(watch, context, openStores, election).create(listener));
             usePlan(watch.plan());
         }
@@ -180,9 +181,15 @@ public final class AppThreads {
     }
 
     /** Implements {@link Lifecycle#check}. Must be called after {@link #open}, instead of {@link #prepare}. */
-    void check(Map<String, Integer> planned) {
+    void check(Map<String, Integer> planned, boolean isEarly) {
         localState.deleteOutdatedStores();
-        planning.examine(planned).changes().verify();
+        planning.examine(planned, isEarly).changes().verify();
+    }
+
+    void createMissingTopics() {
+        if (config.isOn("create.missing.topics")) {
+            StartChecks.createMissingTopics(topology, config, logClient);
+        }
     }
 
     private AppStores openStores(StateDirectory opened) {

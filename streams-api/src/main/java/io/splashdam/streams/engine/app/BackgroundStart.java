@@ -98,6 +98,11 @@ final class BackgroundStart {
         Thread.interrupted();
     }
 
+    /** Lets {@link #awaitGlobalStores} return, because the preparation waits for another version. */
+    void onWaiting() {
+        answered.countDown();
+    }
+
     /** Applications for Kafka Streams query global stores as soon as {@code start()} has returned. */
     void awaitGlobalStores(AppThreads opened) {
         try {

@@ -48,10 +48,18 @@ public final class InstanceReporter {
     /** Returns the state of the instance, which is {@code STANDBY} while another one runs all tasks, and {@code PAUSED} after a supervised failure. */
     public String state() {
         State state = app.state();
+        if (isWaiting()) {
+            return "WAITING";
+        }
         if (state.isRunningOrRebalancing() && !context.supervision().cause().isEmpty()) {
             return "PAUSED";
         }
         return state == State.RUNNING && app.started().activeServer() != null ? "STANDBY" : state.toString();
+    }
+
+    /** Returns true while the instance waits for another version to stop. Its state is then {@code WAITING}. */
+    public boolean isWaiting() {
+        return !app.gate().waitReason().isEmpty() && !app.state().hasStartedOrFinishedShuttingDown();
     }
 
     /** Returns the current report. Waits briefly for the ends of the inputs. */

@@ -23,10 +23,13 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops the threads of an instance. It implements these parts of {@link KafkaStreams}. {@link ThreadEvents}
@@ -36,12 +39,15 @@ import org.jspecify.annotations.Nullable;
  * and handlers are called without it, and queries do not need it.
  */
 public final class Lifecycle {
+    private static final Logger log = LoggerFactory.getLogger(Lifecycle.class);
+
     /** How long an embedded broker that is being closed waits for the instance. */
     private static final Duration HOST_TIMEOUT = Duration.ofSeconds(30);
 
     private final ProcessorTopology topology;
     private final InstanceContext context;
     private final Planning planning;
+    private final VersionGate gate;
     private final StuckFunctions stuck;
     private final Looks looks;
     private final StateTransitions transitions;
@@ -75,6 +81,7 @@ public final class Lifecycle {
                 .applyTo(TableFormats.apply(topology, context.settings().given()));
         StartChecks.checkNames(this.topology, context.settings());
         this.planning = new Planning(this.topology, context);
+        this.gate = new VersionGate(this.topology, context);
         this.stuck = new StuckFunctions(
                 context.applicationId(),
                 context.metrics().meter(),
@@ -120,18 +127,37 @@ public final class Lifecycle {
      * Runs the checks of a start without starting the instance. It reads no input and writes nothing to the log.
      *
      * @param planned the numbers of partitions of missing topics that the caller creates before the start
+     * @param isEarly true while another version runs, which may still read the records in its repartition topics
      * @throws StartFailure if a start would fail
      */
-    public synchronized void check(Map<String, Integer> planned) {
+    public synchronized void check(Map<String, Integer> planned, boolean isEarly) {
         transitions.expectCreated();
         RequiredSerdes.check(
                 topology, context.settings().serdes(), context.exchange().omitsValues());
         AppThreads opened = open();
         try {
-            opened.check(planned);
+            opened.check(planned, isEarly);
         } finally {
             release(opened);
         }
+    }
+
+    /** Looks whether another version runs. An application of a pipeline leaves the wait to the pipeline, which calls this before the start. */
+    public VersionGate.Turn lookForOtherVersion() {
+        return gate.look(this::readProcessId);
+    }
+
+    private synchronized String readProcessId() {
+        AppThreads opened = open();
+        try {
+            return opened.processId();
+        } finally {
+            release(opened);
+        }
+    }
+
+    public VersionGate gate() {
+        return gate;
     }
 
     /**
@@ -165,8 +191,12 @@ public final class Lifecycle {
         ApplicationHost console = context.logClient().host() instanceof ApplicationHost host ? host : null;
         advertise(console == null ? "" : console.advertisedAddress());
         AppThreads opened = open();
+        boolean waits;
         try {
-            opened.prepare();
+            waits = beginsToWait(opened);
+            if (!waits) {
+                opened.prepare();
+            }
         } catch (RuntimeException e) {
             release(opened);
             throw e;
@@ -176,7 +206,41 @@ public final class Lifecycle {
             transitions.setLeaveConsole(console.show(this));
         }
         transitions.moveTo(State.REBALANCING);
-        startThreads();
+        if (waits) {
+            prepareInBackground(opened).start();
+        } else {
+            startThreads();
+        }
+    }
+
+    /** Returns true if another version runs. An instance that could never replace it fails now, while the other one still works. */
+    private boolean beginsToWait(AppThreads opened) {
+        if (context.pipeline().get() != null || !gate.isTaken(opened::processId)) {
+            return false;
+        }
+        opened.createMissingTopics();
+        opened.check(Map.of(), true);
+        gate.showWait(VersionGate.explainWait("Application " + context.applicationId()));
+        log.warn("{}", gate.waitReason());
+        return true;
+    }
+
+    /** Requires the lock. */
+    private BackgroundStart prepareInBackground(AppThreads opened) {
+        var background = new BackgroundStart(
+                context.applicationId() + "-start", () -> prepareInTurn(opened), events, this::onPrepared);
+        backgroundStart = background;
+        isPreparing = true;
+        return background;
+    }
+
+    private void prepareInTurn(AppThreads opened) {
+        if (!gate.waitReason().isEmpty() || beginsToWait(opened)) {
+            Objects.requireNonNull(backgroundStart).onWaiting();
+            gate.awaitOpen(opened::processId);
+            gate.showWait("");
+        }
+        opened.prepare();
     }
 
     /** As in Kafka Streams, only the task that needs a missing serde fails. */
@@ -190,10 +254,7 @@ public final class Lifecycle {
             } catch (StartFailure e) {
                 throw KafkaExceptions.of(e);
             }
-            background =
-                    new BackgroundStart(context.applicationId() + "-start", opened::prepare, events, this::onPrepared);
-            backgroundStart = background;
-            isPreparing = true;
+            background = prepareInBackground(opened);
             threads = opened;
             transitions.moveTo(State.REBALANCING);
             background.start();
@@ -206,7 +267,7 @@ public final class Lifecycle {
 
     /** Does the part of the start that does not need the log. */
     private AppThreads open() {
-        AppThreads opened = new AppThreads(topology, planning, context, events, restoreListener, server, stuck, looks);
+        AppThreads opened = new AppThreads(topology, planning, gate, context, events, restoreListener, server, stuck, looks);
         opened.open(standbyListener);
         context.logClient().retain();
         HostBroker host = context.logClient().host();

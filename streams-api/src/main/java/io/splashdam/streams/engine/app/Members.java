@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.localstate.AppStores;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.localstate.StorePositions;
 import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.log.GroupVersion;
 import io.splashdam.streams.engine.log.HostTasks;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.EngineConfig;
@@ -37,10 +38,12 @@ final class Members {
     private final StateDirectory directory;
     private final AppStores opener;
     private final String server;
+    private final GroupVersion version;
     private volatile List<HostTasks> hosts = List.of();
 
     /** @param server {@code application.server}, or empty */
-    Members(TopicWatch topics, InstanceContext instance, StateDirectory directory, AppStores opener, String server) {
+    Members(TopicWatch topics, InstanceContext instance, StateDirectory directory, AppStores opener, String server, GroupVersion version) {
+        this.version = version;
         this.topics = topics;
         this.instance = instance;
         this.config = instance.settings();
@@ -121,6 +124,11 @@ final class Members {
                     .sums(StorePositions.ChangelogPosition::offset)
                     .forEach((task, position) -> stored.merge(task, position, Math::max));
             return stored;
+        }
+
+        @Override
+        public GroupVersion version() {
+            return version;
         }
 
         @Override

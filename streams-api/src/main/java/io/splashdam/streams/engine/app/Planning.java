@@ -86,15 +86,20 @@ final class Planning {
      * @throws StartFailure if the application cannot run
      */
     Start examine(Map<String, Integer> planned) {
+        return examine(planned, false);
+    }
+
+    /** @param isEarly true while another version runs; see {@link ChangeCheck} */
+    Start examine(Map<String, Integer> planned, boolean isEarly) {
         StartChecks.checkPatterns(declared, context, topics(logClient, planned));
         Known recorded = readEarlierRuns();
-        Start start = examine(recorded, planned);
+        Start start = examine(recorded, planned, isEarly);
         Optional<StateNames> pairing = start.changes().onlyPairing();
         if (pairing.isEmpty()) {
             return start;
         }
         // The plan depends on the state, so the other names need another plan.
-        Start paired = examine(withNames(EarlierRuns.read(declared, settings, logClient), pairing.get()), planned);
+        Start paired = examine(withNames(EarlierRuns.read(declared, settings, logClient), pairing.get()), planned, isEarly);
         if (paired.changes().fitsItsNames()) {
             return paired;
         }
@@ -102,12 +107,12 @@ final class Planning {
         return start;
     }
 
-    private Start examine(Known state, Map<String, Integer> planned) {
+    private Start examine(Known state, Map<String, Integer> planned, boolean isEarly) {
         known = state;
         SeparateApplications separate = new SeparateApplications(settings, logClient, state.runs);
         ExecutionPlan plan = input(separate, planned).plan();
         StartChecks.checkOutputs(plan.topology(), settings, logClient, planned.keySet());
-        return new Start(plan, new ChangeCheck(plan, state.names, state.runs, settings, logClient), separate);
+        return new Start(plan, new ChangeCheck(plan, state.names, state.runs, settings, logClient, isEarly), separate);
     }
 
     /** Plans the application with more tasks. Changes nothing. */

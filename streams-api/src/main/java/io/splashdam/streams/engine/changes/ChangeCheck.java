@@ -40,6 +40,7 @@ public final class ChangeCheck {
     private final ProcessorTopology topology;
     private final StateNames names;
     private final ExecutionPlan execution;
+    private final boolean isEarly;
 
     private ExchangeCheck exchange;
     private DeclaredState declared;
@@ -55,9 +56,11 @@ public final class ChangeCheck {
      * Compares a plan with the log, and changes nothing.
      *
      * @param names those that have been applied to the topology of the plan
+     * @param isEarly true while another version runs. The check then assumes that it will stop, and leave no unread records and no open calls
      */
     public ChangeCheck(
-            ExecutionPlan execution, StateNames names, EarlierRuns earlier, AppSettings settings, LogClient logClient) {
+            ExecutionPlan execution, StateNames names, EarlierRuns earlier, AppSettings settings, LogClient logClient, boolean isEarly) {
+        this.isEarly = isEarly;
         this.execution = execution;
         this.topology = execution.topology();
         this.applicationId = settings.applicationId();
@@ -87,7 +90,7 @@ public final class ChangeCheck {
         definitions.values().stream()
                 .flatMap(StoreSchemas::keyIds)
                 .forEach(settings.serdes().registry()::keepKeyId);
-        exchange = new ExchangeCheck(execution, earlier, logClient);
+        exchange = new ExchangeCheck(execution, earlier, logClient, isEarly);
         Map<Integer, Integer> tasks = execution.tasks().partitions();
         declared = DeclaredState.of(execution, names, settings);
         var fillCheck = new FillCheck(
@@ -108,10 +111,10 @@ public final class ChangeCheck {
                         (store, keys) -> Optional.empty(),
                         (store, before, now) -> false)
                 : new StateReader(logClient, applicationId)
-                        .read(topics, definitions, schemas, Comparison.storedNames(declared, names));
+                        .read(topics, definitions, schemas, Comparison.storedNames(declared, names), isEarly);
         Comparison comparison = new Comparison(declared, stored, names);
         fillPlan = fillCheck.plan(comparison);
-        losesCalls = hasCallsOfAnother(topology, topics);
+        losesCalls = !isEarly && hasCallsOfAnother(topology, topics);
         plan = StatePlan.of(applicationId, comparison, fillCheck, exchange.change(), settings.list(StatePlan.ALLOW));
     }
 

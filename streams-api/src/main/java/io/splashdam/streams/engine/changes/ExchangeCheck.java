@@ -30,7 +30,8 @@ final class ExchangeCheck {
     private final Map<TopicPartition, Long> drainedUpTo = new HashMap<>();
     private final String problem;
 
-    ExchangeCheck(ExecutionPlan plan, EarlierRuns earlier, LogClient logClient) {
+    /** @param isEarly see {@link ChangeCheck} */
+    ExchangeCheck(ExecutionPlan plan, EarlierRuns earlier, LogClient logClient, boolean isEarly) {
         this.plan = plan;
         this.topology = plan.topology();
         this.applicationId = earlier.applicationId();
@@ -39,7 +40,7 @@ final class ExchangeCheck {
         this.existing = earlier.repartitions(topology);
         this.before = earlier.exchange(topology);
         this.exchange = plan.exchange();
-        this.problem = findProblem();
+        this.problem = isEarly ? "" : findProblem();
     }
 
     static StoreDefinition entry(ExecutionPlan plan) {

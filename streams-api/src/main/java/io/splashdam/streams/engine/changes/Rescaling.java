@@ -147,7 +147,8 @@ public final class Rescaling {
                 names,
                 new EarlierRuns(earlier.applicationId(), earlier.topics(), definitions),
                 settings,
-                logClient);
+                logClient,
+                false);
         check.verify();
         if (check.hasFills()) {
             throw unfinished("new stores that are filled from their tables");

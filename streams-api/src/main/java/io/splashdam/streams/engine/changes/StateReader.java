@@ -41,12 +41,14 @@ public final class StateReader {
     /**
      * @param topics all topics of the log
      * @param declared the stored names of the topology's stores and repartition topics
+     * @param ignoresUnread true to report that the repartition topics have no unread records
      */
     StoredState read(
             Set<String> topics,
             Map<String, StoreDefinition> definitions,
             Map<String, StoreDefinition> schemas,
-            Set<String> declared) {
+            Set<String> declared,
+            boolean ignoresUnread) {
         Set<String> changelogs = new TreeSet<>();
         Set<String> repartitions = new TreeSet<>();
         for (String topic : topics) {
@@ -71,7 +73,7 @@ public final class StateReader {
                 changelogs,
                 repartitions,
                 this::isWritten,
-                this::hasUnread,
+                topic -> !ignoresUnread && hasUnread(topic),
                 this::isProcessed,
                 tasks,
                 store -> samples.keyFields(EngineConfig.changelogTopic(applicationId, store)),

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.log.GroupMembers;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.processor.TaskId;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupAssignme
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupSubscription;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,21 +62,26 @@ final class ClassicMember extends KafkaMember implements ConsumerRebalanceListen
     Consumer<Object, Object> create() {
         Supplier<TaskAssignor> chosen = context.settings().assignor();
         assignor = chosen == null ? null : chosen.get();
+        Map<String, Object> config = withFetchLimits(settings.member(
+                isolation, applicationId, instanceId, PartitionAssignor.class, Map.of(PartitionAssignor.MEMBER, this)));
         Consumer<Object, Object> created = settings.clients()
                 .consumer(
-                        ConsumerRole.MAIN,
-                        withFetchLimits(settings.member(
-                                isolation,
-                                applicationId,
-                                instanceId,
-                                PartitionAssignor.class,
-                                Map.of(PartitionAssignor.MEMBER, this))));
+                        ConsumerRole.MAIN, VersionedAssignor.offer(config, new PartitionAssignor(), context.version()));
         if (topics().isEmpty()) {
             created.subscribe(NO_TOPIC, this);
         } else {
             created.subscribe(topics(), this);
         }
         return created;
+    }
+
+    /** The member must not wait for another version, because the checks of its start would be outdated afterwards. */
+    @Override
+    void onRefused(InconsistentGroupProtocolException refusal) {
+        GroupMembers others = cluster.membersOf(applicationId);
+        if (others != null && context.version().isExcludedBy(others.protocol())) {
+            throw KafkaFailure.otherVersion(applicationId, refusal);
+        }
     }
 
     /** Called before the member joins. Its commits can fail from then on until it has received its assignment. */

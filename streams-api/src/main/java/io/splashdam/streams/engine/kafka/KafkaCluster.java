@@ -8,11 +8,14 @@ import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.GroupProtocol;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.GroupMember;
+import io.splashdam.streams.engine.log.GroupMembers;
+import io.splashdam.streams.engine.log.GroupVersion;
 import io.splashdam.streams.engine.log.HostBroker;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
+import io.splashdam.streams.engine.log.VersionMember;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.topology.Profile;
@@ -282,13 +285,32 @@ public final class KafkaCluster implements LogClient {
     @Override
     public boolean hasInstances(String applicationId) {
         return admin.hasMembers(
-                Set.of(applicationId, LogClient.presenceGroup(applicationId), applicationId + "-election"));
+                Set.of(applicationId, LogClient.presenceGroup(applicationId), LogClient.electionGroup(applicationId)));
     }
 
     @Override
-    public @Nullable Election election(String work, String announcement) {
+    public @Nullable Election election(String work, String announcement, GroupVersion version) {
         String member = host == null ? "instance-" + UUID.randomUUID() : KafkaElection.NODE + host.nodeId();
-        return electionTopic == null ? null : KafkaElection.join(settings, work, member, electionTopic, announcement);
+        return electionTopic == null
+                ? null
+                : KafkaElection.join(settings, work, member, electionTopic, announcement, version);
+    }
+
+    @Override
+    public @Nullable GroupMembers membersOf(String group) {
+        return admin.membersOf(group);
+    }
+
+    @Override
+    public Set<String> instanceIdsOf(String applicationId, String processId) {
+        String ofThread = settings.instanceId(1).orElse(KafkaMember.stableId(applicationId, processId, 1));
+        return host == null ? Set.of(ofThread) : Set.of(ofThread, KafkaElection.NODE + host.nodeId());
+    }
+
+    @Override
+    public VersionMember joinVersion(
+            String group, String clientId, GroupVersion version, String label, Runnable onRefused) {
+        return new KafkaVersionMember(settings, group, clientId, version, label, onRefused);
     }
 
     @Override
@@ -308,7 +330,7 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public Runnable showPresence(String work) {
-        return new KafkaPresence(settings, LogClient.presenceGroup(work))::close;
+        return KafkaPresence.join(settings, LogClient.presenceGroup(work))::close;
     }
 
     @Override

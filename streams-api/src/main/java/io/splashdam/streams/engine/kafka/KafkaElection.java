@@ -1,7 +1,9 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.GroupVersion;
 import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +16,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.FencedInstanceIdException;
+import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +39,7 @@ final class KafkaElection implements Election {
     private final String work;
     private final String member;
     private final String topic;
+    private final GroupVersion version;
     private final Thread thread;
     private final AtomicBoolean isVerificationDue = new AtomicBoolean();
     private Role loggedRole = Role.UNDECIDED;
@@ -51,7 +55,8 @@ final class KafkaElection implements Election {
     private volatile @Nullable RuntimeException failure;
     private volatile boolean isClosing;
 
-    private KafkaElection(ClientSettings settings, String work, String member, String topic, String announcement) {
+    private KafkaElection(ClientSettings settings, String work, String member, String topic, String announcement, GroupVersion version) {
+        this.version = version;
         this.settings = settings;
         this.work = work;
         this.member = member;
@@ -60,8 +65,8 @@ final class KafkaElection implements Election {
         this.thread = new Thread(this::run, work + "-election");
     }
 
-    static Election join(ClientSettings settings, String work, String member, String topic, String announcement) {
-        KafkaElection election = new KafkaElection(settings, work, member, topic, announcement);
+    static Election join(ClientSettings settings, String work, String member, String topic, String announcement, GroupVersion version) {
+        KafkaElection election = new KafkaElection(settings, work, member, topic, announcement, version);
         election.thread.setDaemon(true);
         election.thread.start();
         return election;
@@ -76,6 +81,8 @@ final class KafkaElection implements Election {
                 // it.
                 log.warn("The election of {} has fenced {}; joining again", work, member);
                 role = Role.UNDECIDED;
+            } catch (InconsistentGroupProtocolException e) {
+                failure = KafkaFailure.otherVersion(work, e);
             } catch (RuntimeException e) {
                 failure = e;
             }
@@ -85,13 +92,13 @@ final class KafkaElection implements Election {
     private void takePart() {
         Map<String, Object> config = settings.member(
                 IsolationLevel.READ_UNCOMMITTED,
-                work + "-election",
+                LogClient.electionGroup(work),
                 member,
                 ElectionAssignor.class,
                 Map.of(ElectionAssignor.ELECTION, this));
         // This consumer reads no records.
         config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
-        try (KafkaConsumer<?, ?> consumer = new KafkaConsumer<>(config)) {
+        try (KafkaConsumer<?, ?> consumer = new KafkaConsumer<>(VersionedAssignor.offer(config, new ElectionAssignor(), version))) {
             consumer.subscribe(List.of(topic), new ReadNothing(consumer));
             while (!isClosing) {
                 if (isVerificationDue.getAndSet(false)) {

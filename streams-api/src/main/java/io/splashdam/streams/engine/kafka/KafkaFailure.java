@@ -114,6 +114,14 @@ final class KafkaFailure {
         return new CommitFailure("topic " + topic + " has been deleted and created again", null);
     }
 
+    /** Returns the exception for a member that cannot join, because its group has got another version since the start. */
+    static LogAccessFailure otherVersion(String applicationId, Throwable cause) {
+        return LogAccessFailure.otherInstance(
+                "Another version of application " + applicationId
+                        + " has taken over. If this instance is started again, it waits until that version has stopped",
+                cause);
+    }
+
     private static LogAccessFailure fencedMember(Throwable cause) {
         return LogAccessFailure.fencedMember(
                 "Another instance has joined the group with the same group.instance.id. Unless it is set, this id is"

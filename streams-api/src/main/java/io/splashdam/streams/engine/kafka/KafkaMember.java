@@ -69,9 +69,13 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
             GroupMember.Context context) {
         super(cluster, settings, ConsumerRole.MAIN, guarantee, InstantSource.system());
         this.applicationId = applicationId;
-        this.stableId = applicationId + "-" + context.processId() + "-" + number;
+        this.stableId = stableId(applicationId, context.processId(), number);
         this.context = context;
         this.topics = context.layout().topics();
+    }
+
+    static String stableId(String applicationId, String processId, int number) {
+        return applicationId + "-" + processId + "-" + number;
     }
 
     @Override

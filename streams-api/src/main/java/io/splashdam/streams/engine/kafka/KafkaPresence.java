@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.kafka;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -26,24 +27,38 @@ final class KafkaPresence {
     private volatile @Nullable KafkaConsumer<?, ?> running;
     private volatile boolean isClosing;
 
-    KafkaPresence(ClientSettings settings, String group) {
-        thread = new Thread(() -> run(settings, group), group);
+    /** @param onFailure is called by the thread of the member, which then ends */
+    KafkaPresence(String group, Map<String, Object> config, Consumer<KafkaException> onFailure) {
+        thread = new Thread(() -> run(group, config, onFailure), group);
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void run(ClientSettings settings, String group) {
+    static KafkaPresence join(ClientSettings settings, String group) {
+        return new KafkaPresence(
+                group,
+                config(settings, group, group + "-" + UUID.randomUUID()),
+                e -> log.info(
+                        "Group {} cannot be joined ({}), so a reset cannot see this instance", group, e.getMessage()));
+    }
+
+    /** Returns the modifiable settings of a member. */
+    static Map<String, Object> config(ClientSettings settings, String group, String clientId) {
         Map<String, Object> config =
                 settings.member(IsolationLevel.READ_UNCOMMITTED, group, "", RangeAssignor.class, Map.of());
         config.remove(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
         config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
-        config.put(ConsumerConfig.CLIENT_ID_CONFIG, group + "-" + UUID.randomUUID());
+        config.put(ConsumerConfig.CLIENT_ID_CONFIG, clientId);
+        return config;
+    }
+
+    private void run(String group, Map<String, Object> config, Consumer<KafkaException> onFailure) {
         try {
             takePart(new KafkaConsumer<>(config));
         } catch (WakeupException e) {
             log.debug("Left group {}", group);
         } catch (KafkaException e) {
-            log.info("Group {} cannot be joined ({}), so a reset cannot see this instance", group, e.getMessage());
+            onFailure.accept(e);
         }
     }
 

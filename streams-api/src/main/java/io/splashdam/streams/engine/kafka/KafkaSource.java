@@ -261,6 +261,7 @@ class KafkaSource implements RecordSource {
         } catch (OffsetOutOfRangeException e) {
             e.offsetOutOfRangePartitions().forEach((partition, position) -> reset(partition, position, e));
         } catch (InconsistentGroupProtocolException e) {
+            onRefused(e);
             log.warn(
                     "The group has members of another kind, for example instances of Apache's Kafka Streams. Waiting until"
                             + " they have stopped and their sessions have expired");
@@ -273,6 +274,9 @@ class KafkaSource implements RecordSource {
             throw KafkaFailure.of(settings, "reading", e);
         }
     }
+
+    /** Called if the group has members with another protocol. The source tries again, unless this method throws. */
+    void onRefused(InconsistentGroupProtocolException refusal) {}
 
     /**
      * A wake-up ends a poll before it has fetched anything or taken part in a rebalance. Asynchronous calls and workers

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.PushedReports;
+import io.splashdam.streams.engine.log.GroupMembers;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -21,13 +23,17 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
@@ -228,6 +234,31 @@ final class SharedAdminClient {
                         .map(group -> group.state());
         return states.flatMap(Optional::stream)
                 .anyMatch(state -> !state.toString().matches("Empty|Dead"));
+    }
+
+    /** Implements {@link KafkaCluster#membersOf}. */
+    @Nullable
+    GroupMembers membersOf(String group) {
+        ConsumerGroupDescription found;
+        try {
+            found = call(
+                    "describing group " + group,
+                    client -> client.describeConsumerGroups(List.of(group))
+                            .all()
+                            .thenApply(all -> Objects.requireNonNull(all.get(group))));
+        } catch (LogAccessFailure e) {
+            return switch (e.getCause()) {
+                case GroupAuthorizationException _ -> null;
+                case GroupIdNotFoundException _ -> GroupMembers.NONE;
+                case null, default -> throw e;
+            };
+        }
+        return new GroupMembers(
+                found.partitionAssignor(),
+                found.members().stream().map(MemberDescription::clientId).collect(Collectors.toSet()),
+                found.members().stream()
+                        .flatMap(member -> member.groupInstanceId().stream())
+                        .collect(Collectors.toSet()));
     }
 
     /** Sends a request without waiting for its result. A failure is only logged. */

@@ -55,6 +55,9 @@ public interface GroupMember extends RecordSource {
         /** Returns the last known ends of the changelogs of open stores, as a sum of offsets for each task. */
         Map<TaskId, Long> knownEnds();
 
+        /** Returns the version of the topology. */
+        GroupVersion version();
+
         /** Returns the settings of the group. */
         MemberSettings settings();
 

@@ -386,7 +386,38 @@ public interface LogClient extends LogConnection {
 
     /** Joins an election like {@link #election(String)}. If this instance wins, the others learn its announcement. */
     default @Nullable Election election(String work, String announcement) {
+        return election(work, announcement, GroupVersion.NONE);
+    }
+
+    /** Joins an election in which only instances of one version can take part. */
+    default @Nullable Election election(String work, String announcement, GroupVersion version) {
         return null;
+    }
+
+    /** Returns the name of the group of an {@link #election}. */
+    static String electionGroup(String work) {
+        return work + "-election";
+    }
+
+    /** Returns the members of a group, including an embedded one. Returns null if the user may not describe the group. */
+    default @Nullable GroupMembers membersOf(String group) {
+        return GroupMembers.NONE;
+    }
+
+    /** Returns the static ids under which a process joins the group or the election of an application. */
+    default Set<String> instanceIdsOf(String applicationId, String processId) {
+        return Set.of();
+    }
+
+    /**
+     * Begins to join a group, and does not wait. Requires {@link #hasGroups}.
+     *
+     * @param label is passed to all members
+     * @param onRefused is called by another thread
+     */
+    default VersionMember joinVersion(
+            String group, String clientId, GroupVersion version, String label, Runnable onRefused) {
+        throw new IllegalStateException("Expected a log that supports groups, but this one does not");
     }
 
     /**

@@ -87,8 +87,8 @@ public final class ManagedApplication {
     // ---------------------------------------------------------------- before the start
 
     /** See {@link Lifecycle#check}. */
-    public void check(Map<String, Integer> plannedPartitions) {
-        lifecycle.check(plannedPartitions);
+    public void check(Map<String, Integer> plannedPartitions, boolean isEarly) {
+        lifecycle.check(plannedPartitions, isEarly);
     }
 
     /** See {@link Lifecycle#preview}. */

@@ -9,6 +9,7 @@ import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.engine.log.Election;
+import io.splashdam.streams.engine.log.GroupVersion;
 import io.splashdam.streams.kstream.Consumed;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +46,7 @@ class FencedMemberIT {
     @Test
     void aNodeJoinsItsElectionAgain() throws Exception {
         try (Election election = KafkaElection.join(
-                ClientSettings.of(bootstrap, SETTINGS), "work", "node-1", "__consumer_offsets", "")) {
+                ClientSettings.of(bootstrap, SETTINGS), "work", "node-1", "__consumer_offsets", "", GroupVersion.NONE)) {
             await().atMost(WAIT).until(() -> election.role() == Election.Role.ACTIVE);
 
             awaitOtherMember("work-election", replaceMember("work-election", "__consumer_offsets"));
