@@ -63,6 +63,26 @@ class GroupsAgainstBrokerIT {
     }
 
     @Test
+    void lagAndResetIncludeThePartitionsWithoutACommit() throws Exception {
+        broker.run("topics --create --topic wide --partitions 3");
+        broker.withInput("0\n1\n2\n3\n4\n5\n6\n7\n8\n", "produce --topic wide");
+        broker.run("groups --reset-offsets --group late --topic wide:0 --to-earliest --execute");
+        String reset = "groups --reset-offsets --group late --all-topics ";
+
+        var before = broker.json("groups --describe --group late");
+        assertThat(before.findValues("lag")).hasSize(3);
+        assertThat(before.findValues("lag").stream()
+                        .mapToLong(lag -> lag.asLong())
+                        .sum())
+                .isEqualTo(9);
+        assertThat(broker.json(reset + "--shift-by -1").get("resets")).hasSize(1);
+
+        broker.run(reset + "--to-latest --execute");
+        assertThat(broker.json("groups --describe --group late").findValuesAsText("lag"))
+                .containsExactly("0", "0", "0");
+    }
+
+    @Test
     void exportedOffsetsCanBeImported() throws Exception {
         var exported = broker.run("groups --reset-offsets --group g --all-topics --to-current --export");
         assertThat(exported.out()).isEqualTo("log,0,3\n");

@@ -117,7 +117,7 @@ final class Screens implements AutoCloseable {
                     ? user.timed(() -> routes.respond(request, user))
                     : assets.page(request.uri().getRawPath());
         } catch (Refusal refusal) {
-            return refusal.toPage();
+            return refusal.toPage(request);
         }
     }
 

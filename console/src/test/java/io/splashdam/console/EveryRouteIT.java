@@ -234,6 +234,10 @@ class EveryRouteIT {
         }
         mallory.get("streams/secret-app").error(403);
         api.as("alice", "wrong").get("groups").error(401);
+        Api.Response ofBrowser =
+                api.as("alice", "wrong").with("Accept", "text/html").send("GET /", "");
+        assertThat(ofBrowser.status()).isEqualTo(401);
+        assertThat(ofBrowser.body()).doesNotContain("{").contains("Reload the page");
         assertThat(alice.post(RESET, MOVES).error(403)).contains("READ on the topic secret");
         assertThat(offset()).isEqualTo(5);
 

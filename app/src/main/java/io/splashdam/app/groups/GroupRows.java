@@ -13,7 +13,7 @@ final class GroupRows {
      */
     record Listed(String group, String type, String protocol, String state) {}
 
-    /** A partition for which a group has a committed offset or an assigned member. Unknown values are null. */
+    /** A partition that has an assigned member, or whose topic has offsets of the group. Without an offset, all its records are lag. Unknown values are null. */
     record Offset(
             String group,
             String topic,

@@ -194,7 +194,30 @@ final class GroupsAdmin {
                 .toList();
     }
 
-    /** Returns the partitions for which a group has committed offsets. {@code --all-topics} selects these. */
+    /** Returns all partitions of the topics in which a group has offsets. A consumer commits none for a partition until it has read it. */
+    Set<TopicPartition> partitionsOfTopics(String group) {
+        return isShareGroup(group)
+                ? shares.partitions(group)
+                : withOtherPartitions(committed(group).keySet());
+    }
+
+    private Set<TopicPartition> withOtherPartitions(Set<TopicPartition> some) {
+        var all = new TreeSet<>(TopicOffsets.BY_NAME);
+        all.addAll(some);
+        for (String topic : some.stream().map(TopicPartition::topic).distinct().toList()) {
+            try {
+                all.addAll(topics.partitionsOf(List.of(topic)));
+            } catch (CommandFailure failure) {
+                // A group may still have offsets of a deleted topic.
+                if (failure.exitCode() != ExitCode.NOT_FOUND) {
+                    throw failure;
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Returns the partitions for which a group has committed offsets. */
     Set<TopicPartition> committedPartitions(String group) {
         return isShareGroup(group) ? shares.partitions(group) : committed(group).keySet();
     }
@@ -330,12 +353,13 @@ final class GroupsAdmin {
             member.assignment().topicPartitions().forEach(p -> readers.put(p, member));
         }
         Map<TopicPartition, Long> committed = committed(group);
-        var partitions = new TreeSet<>(TopicOffsets.BY_NAME);
-        partitions.addAll(committed.keySet());
+        Set<TopicPartition> partitions = withOtherPartitions(committed.keySet());
         partitions.addAll(readers.keySet());
         Map<TopicPartition, Long> ends = topics.lookUp(partitions, OffsetSpec.latest());
+        Map<TopicPartition, Long> starts = topics.lookUp(
+                partitions.stream().filter(p -> !committed.containsKey(p)).toList(), OffsetSpec.earliest());
         return partitions.stream()
-                .map(p -> offset(group, p, committed.get(p), ends.get(p), readers.get(p)))
+                .map(p -> offset(group, p, committed.get(p), starts.get(p), ends.get(p), readers.get(p)))
                 .toList();
     }
 
@@ -343,9 +367,11 @@ final class GroupsAdmin {
             String group,
             TopicPartition p,
             @Nullable Long committed,
+            @Nullable Long start,
             @Nullable Long end,
             @Nullable MemberDescription reader) {
-        Long lag = committed == null || end == null ? null : Math.max(0, end - committed);
+        Long next = committed == null ? start : committed;
+        Long lag = next == null || end == null ? null : Math.max(0, end - next);
         return new Offset(
                 group,
                 p.topic(),

@@ -312,7 +312,7 @@ public final class GroupsCommand implements Callable<Integer> {
             if (!export) {
                 admin.requireEmpty(group);
             }
-            all.addAll(admin.plan(group, partitions(admin, group), where));
+            all.addAll(admin.plan(group, partitions(admin, group, where.isRelative()), where));
         }
         return all;
     }
@@ -348,10 +348,11 @@ public final class GroupsCommand implements Callable<Integer> {
                 "no target was specified", "add --to-earliest, --to-latest, --to-offset N or another target");
     }
 
-    private Set<TopicPartition> partitions(GroupsAdmin admin, String group) {
+    /** @param needsOffsets true if {@code --all-topics} selects only the partitions in which the group has committed */
+    private Set<TopicPartition> partitions(GroupsAdmin admin, String group, boolean needsOffsets) {
         var chosen = new TreeSet<>(TopicOffsets.BY_NAME);
         if (allTopics) {
-            chosen.addAll(admin.committedPartitions(group));
+            chosen.addAll(needsOffsets ? admin.committedPartitions(group) : admin.partitionsOfTopics(group));
         }
         topics.forEach(text -> chosen.addAll(admin.partitions(text)));
         return chosen;
@@ -359,7 +360,7 @@ public final class GroupsCommand implements Callable<Integer> {
 
     private void deleteOffsets(GroupsAdmin admin) {
         List<String> chosen = chosenGroups(admin);
-        chosen.forEach(group -> admin.deleteOffsets(group, partitions(admin, group)));
+        chosen.forEach(group -> admin.deleteOffsets(group, partitions(admin, group, true)));
         output.report(terminal, "offsets deleted of", chosen);
     }
 

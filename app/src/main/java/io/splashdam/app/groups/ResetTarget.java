@@ -58,6 +58,11 @@ record ResetTarget(
                         "--by-duration " + duration + " is not a valid duration", "write it as PT1H30M or P2D")));
     }
 
+    /** Returns true if the target is defined by the committed offset. */
+    boolean isRelative() {
+        return lookup == null && fixed == null;
+    }
+
     /** Returns the new offset of a partition, limited to the start and end of its log. */
     long within(long start, long end, long committed, long found) {
         long wanted = fixed != null ? fixed : lookup == null ? committed + shift : found < 0 ? end : found;

@@ -32,9 +32,9 @@ record Failure(String exception, String message, String topic, int partition, lo
     private static final Pattern STEP_AND_TASK = Pattern.compile("([\\w.-]+-store)/(\\d{1,9})/.*");
     private static final int MAX_TEXT_BYTES = 300;
 
-    /** Matches quoted values, and words with a digit such as numbers and ids. */
-    private static final Pattern VARIABLE =
-            Pattern.compile("\"[^\"]*\"|\\B'[^']*'|(?<![\\w-])[\\w-]*\\d[\\w-]*(?:[.,:]\\d+)*");
+    /** Matches quoted values, and words with a digit such as numbers and ids. The status of an HTTP response stays. */
+    private static final Pattern VARIABLE = Pattern.compile(
+            "\"[^\"]*\"|\\B'[^']*'|(?!(?<=answered |HTTP |status )[1-5]\\d\\d\\b)(?<![\\w-])[\\w-]*\\d[\\w-]*(?:[.,:]\\d+)*");
 
     /** Returns null if the record has no such headers. Those of retries do not count, because results have them too. */
     static @Nullable Failure of(RecordView record) {

@@ -36,6 +36,7 @@ final class Comparison {
     private final BytesPredicate hex;
     private final boolean acceptsNull;
     private final boolean isInteger;
+    private final boolean mayNameWindow;
     private final StringBuilder number = new StringBuilder();
     private final byte[] digits = new byte[MAX_NUMBER_CHARS];
 
@@ -45,6 +46,7 @@ final class Comparison {
         this.unescaper = unescaper;
         acceptsNull = operator == Operator.EQUAL && !isQuoted && literal.equals("null");
         isInteger = literal.matches("-?\\d+");
+        mayNameWindow = literal.contains("@");
         byte[] binary = Format.HEX.parse(literal);
         if (operator == Operator.CONTAINS) {
             text = orEscaped(Substring.ignoringCase(literal), MAX_ESCAPE_LEVELS);
@@ -76,6 +78,11 @@ final class Comparison {
 
     boolean acceptsNull() {
         return acceptsNull;
+    }
+
+    /** Returns true if the literal may be a key with its window, such as {@code Oslo@2026-03-02T00:00:00Z}. */
+    boolean mayNameWindow() {
+        return mayNameWindow;
     }
 
     boolean acceptsNumber(long value) {

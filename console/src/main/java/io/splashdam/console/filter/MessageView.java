@@ -110,6 +110,18 @@ final class MessageView {
         return hasWindow;
     }
 
+    /** Tests the text that is displayed for a key with a window. */
+    boolean matchesWindowedKey(Comparison comparison) {
+        String displayed = comparison.mayNameWindow() && hasWindow()
+                ? WindowedKeys.describe(bytes, key.from, key.from + key.size)
+                : null;
+        if (displayed == null) {
+            return false;
+        }
+        byte[] text = displayed.getBytes(UTF_8);
+        return comparison.accepts(Format.TEXT, text, 0, text.length);
+    }
+
     /** Returns true if the key has a schema and a window, and so has been decoded to an object with {@code key} and {@code start}. */
     boolean hasDecodedWindow() {
         int end = key.from + DECODED_KEY.length;

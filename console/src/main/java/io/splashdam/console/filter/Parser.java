@@ -111,8 +111,10 @@ final class Parser {
             text = tokens.require(WORDS, "a condition such as value.city = Riga");
         }
         var contains = new Comparison(Operator.CONTAINS, text, true, unescaper);
-        return () ->
-                message.key.matches(contains) || message.value.matches(contains) || message.hasHeader(null, contains);
+        return () -> message.key.matches(contains)
+                || message.value.matches(contains)
+                || message.hasHeader(null, contains)
+                || message.matchesWindowedKey(contains);
     }
 
     private BooleanSupplier comparison(String field) {
@@ -149,6 +151,7 @@ final class Parser {
         BooleanSupplier decoded = part(() -> message.key, List.of(JsonPath.Step.field("key")), comparison);
         return () -> message.key.matches(comparison)
                 || (message.hasWindow() && plain.getAsBoolean())
+                || message.matchesWindowedKey(comparison)
                 || (message.hasDecodedWindow() && decoded.getAsBoolean());
     }
 

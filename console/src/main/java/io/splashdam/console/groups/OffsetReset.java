@@ -43,6 +43,7 @@ record OffsetReset(LocalClient client, Monitor monitor, Predicate<String> hasMem
     record Target(
             String to, @Nullable Long timeMs, @Nullable String topic) {}
 
+    /** @param from the committed offset, or the log start offset if there is none */
     record Move(String topic, int partition, long from, long to) {}
 
     record Moves(List<Move> moves) {}
@@ -59,21 +60,29 @@ record OffsetReset(LocalClient client, Monitor monitor, Predicate<String> hasMem
                     "to=time requires timeMs in milliseconds since 1970, and the other targets have none.");
         }
         Snapshot snapshot = monitor.snapshot();
-        List<Move> moves = group.partitions()
+        List<Progress> chosen = group.partitions()
                 .filter(each -> target.topic() == null
                         ? !each.topic().endsWith(TopicState.REPARTITION)
                         : each.topic().equals(target.topic()))
+                .toList();
+        List<Move> moves = chosen.stream()
                 .map(each -> new Move(
                         each.topic(),
                         each.partition(),
-                        each.offset(),
+                        each.nextOffset(snapshot),
                         offset(leader(snapshot, each.topic(), each.partition()), target)))
                 .toList();
         if (moves.isEmpty()) {
             throw Refusal.badRequest("The group " + group.id() + " has no offsets"
                     + (target.topic() == null ? "" : " for the topic " + target.topic()) + ".");
         }
-        return new Plan(moves, obstacle(snapshot, group), warnings(user, snapshot, group, target, moves));
+        List<String> warnings = warnings(user, snapshot, group, target, moves);
+        long uncommitted = chosen.stream().filter(each -> !each.isCommitted()).count();
+        if (uncommitted > 0) {
+            warnings.add("The group has no offset in " + Words.count(uncommitted, "partition")
+                    + ". The effect there counts from the first record.");
+        }
+        return new Plan(moves, obstacle(snapshot, group), warnings);
     }
 
     private long offset(NodeReport.Replica leader, Target target) {
@@ -156,8 +165,8 @@ record OffsetReset(LocalClient client, Monitor monitor, Predicate<String> hasMem
 
     private static Map<TopicPartition, Long> checked(Snapshot snapshot, GroupState group, List<Move> moves) {
         Map<TopicPartition, Long> committed = group.partitions()
-                .collect(
-                        Collectors.toMap(each -> new TopicPartition(each.topic(), each.partition()), Progress::offset));
+                .collect(Collectors.toMap(
+                        each -> new TopicPartition(each.topic(), each.partition()), each -> each.nextOffset(snapshot)));
         Map<TopicPartition, Long> offsets = new HashMap<>();
         for (Move move : moves) {
             TopicPartition partition = new TopicPartition(move.topic(), move.partition());

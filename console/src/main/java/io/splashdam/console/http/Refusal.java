@@ -1,6 +1,7 @@
 package io.splashdam.console.http;
 
 import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.Request;
 
 /** Ends a request with a status code and one sentence for the user. */
 public final class Refusal extends RuntimeException {
@@ -46,8 +47,8 @@ public final class Refusal extends RuntimeException {
         return new Refusal(Page.UNAVAILABLE, message);
     }
 
-    public Page toPage() {
-        return Page.error(status, getMessage()).withRetryAfter(retryAfterSeconds);
+    public Page toPage(Request request) {
+        return Page.refusal(request, status, getMessage()).withRetryAfter(retryAfterSeconds);
     }
 
     public int status() {

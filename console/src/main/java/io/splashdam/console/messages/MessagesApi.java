@@ -13,6 +13,7 @@ import io.splashdam.console.schemas.Decoder;
 import io.splashdam.console.schemas.Schemas;
 import io.splashdam.console.search.Progress;
 import io.splashdam.console.search.Search;
+import io.splashdam.console.snapshot.Snapshot;
 import io.splashdam.console.watch.Monitor;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public final class MessagesApi {
             @Nullable String after) {}
 
     /** {@code behind} counts the offsets from the committed one up to and including the message. */
-    record Reader(String group, long behind) {}
+    record Reader(String group, String type, long behind) {}
 
     record Detail(Message message, List<Reader> groups) {}
 
@@ -102,11 +103,13 @@ public final class MessagesApi {
                 partition,
                 offset,
                 (record, outcome) -> Message.of(partition, record, outcome, decoder));
-        List<Reader> groups = monitor.snapshot().groups().values().stream()
+        Snapshot snapshot = monitor.snapshot();
+        List<Reader> groups = snapshot.groups().values().stream()
                 .filter(group -> call.user().allows(Permission.ofGroup(group.id())))
                 .flatMap(group -> group.partitions()
                         .filter(each -> each.topic().equals(topic.name()) && each.partition() == partition)
-                        .map(each -> new Reader(group.id(), Math.max(0, offset + 1 - each.offset()))))
+                        .map(each -> new Reader(
+                                group.id(), group.type(), Math.max(0, offset + 1 - each.nextOffset(snapshot)))))
                 .toList();
         return new Detail(message, groups);
     }

@@ -12,6 +12,7 @@ import io.splashdam.console.http.Routes;
 import io.splashdam.console.http.User;
 import io.splashdam.console.http.Waiting;
 import io.splashdam.console.read.Readers;
+import io.splashdam.console.schemas.Decoder;
 import io.splashdam.console.schemas.Schemas;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -77,10 +78,32 @@ public final class ProduceApi {
         int partition = SearchRequest.partition(from, request.partition());
         NewRecord original = readers.find(
                 call.user(), from, partition, request.offset(), (record, outcome) -> NewRecord.copyOf(record));
+        requireSchema(to, "key", original.key(), original);
+        requireSchema(to, "value", original.value(), original);
         var copy = new NewRecord(broker.clock().millis(), original.key(), original.value(), original.headers());
         EventLine event = EventLine.of("message.republished")
                 .with("from", from.name() + "-" + partition + "@" + request.offset());
         return write(call.user(), to, to.id().equals(from.id()) ? partition : null, copy, event);
+    }
+
+    /** Refuses a key or value that the readers of a topic with a schema could not read. Some serializers put the id into a header. */
+    private void requireSchema(TopicImage topic, String part, byte @Nullable [] bytes, NewRecord record) {
+        String subject = topic.name() + "-" + part;
+        if (bytes == null
+                || !schemas.exists()
+                || record.headers().stream().anyMatch(header -> header.key().equals("__" + part + "_schema_id"))
+                || schemas.find("/subjects/" + subject + "/versions").isEmpty()) {
+            return;
+        }
+        int id = Decoder.idOf(ByteBuffer.wrap(bytes));
+        if (id == 0
+                || schemas.find("/schemas/ids/" + id + "/versions?deleted=true")
+                        .valueStream()
+                        .noneMatch(version -> version.path("subject").asText().equals(subject))) {
+            throw Refusal.conflict(
+                    "The " + part + " has no schema of " + subject
+                            + ", so the readers of the topic could not read it; use splashdam produce --subject or --key-subject.");
+        }
     }
 
     private Written write(User user, TopicImage topic, @Nullable Integer chosen, NewRecord record, EventLine event) {

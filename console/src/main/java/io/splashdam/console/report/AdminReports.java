@@ -189,14 +189,14 @@ public final class AdminReports implements AutoCloseable {
                                     each.getKey().partition(),
                                     each.getValue().offset()))
                             .toList();
-            groups.add(new Group(
+            groups.add(Group.ofCommits(
                     group.groupId(),
                     group.type()
                             .map(type -> type.name().toLowerCase(Locale.ROOT))
                             .orElse("classic"),
                     group.groupState().map(Object::toString).orElse("Unknown"),
                     positions,
-                    List.of()));
+                    broker.image()));
         }
         return groups;
     }

@@ -116,7 +116,7 @@ public record LocalReport(Site site, @Nullable Broker broker) {
                             ? shareGroup(group, broker, shareDeadlineNs)
                             : broker.groups()
                                     .fetchOffsets(FetchOffsetsRequest.of(group.groupId(), null))
-                                    .thenApply(response -> group(group, response)))
+                                    .thenApply(response -> group(group, response, broker.image())))
                     .toList();
             for (int i = 0; i < step.size(); i++) {
                 Group group = Waiting.resultOf(responses.get(i), "The group coordinator");
@@ -127,12 +127,12 @@ public record LocalReport(Site site, @Nullable Broker broker) {
         }
     }
 
-    private static Group group(ListedGroup group, FetchOffsetsResponse response) {
+    private static Group group(ListedGroup group, FetchOffsetsResponse response, ClusterImage image) {
         List<Position> offsets = response.offsets().stream()
                 .filter(each -> each.offset() >= 0)
                 .map(each -> new Position(each.topic(), each.partition(), each.offset()))
                 .toList();
-        return new Group(group.groupId(), group.type(), group.state(), offsets, List.of());
+        return Group.ofCommits(group.groupId(), group.type(), group.state(), offsets, image);
     }
 
     /** A share group has no offsets in the report if they are not known in time. */

@@ -1,10 +1,15 @@
 package io.splashdam.console.report;
 
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.console.ConnectorReport;
 import io.splashdam.broker.console.InstanceReport;
 import io.splashdam.broker.log.disk.DiskSpace;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Describes one node at one moment.
@@ -50,10 +55,25 @@ public record NodeReport(
     /**
      * Describes a group. Type and state have Kafka's names.
      *
-     * @param offsets the committed offsets, or the start offsets of a share group
+     * @param offsets the committed offsets, with {@link Position#NONE} for the other partitions of their topics, or the start offsets of a share group
      * @param deliveries what else is known about the offsets of a share group, in the same order; otherwise empty
      */
-    public record Group(String id, String type, String state, List<Position> offsets, List<Deliveries> deliveries) {}
+    public record Group(String id, String type, String state, List<Position> offsets, List<Deliveries> deliveries) {
+        /** Describes a group that commits offsets. A consumer commits none for a partition until it has read a record of it. */
+        static Group ofCommits(String id, String type, String state, List<Position> commits, ClusterImage image) {
+            List<Position> offsets = new ArrayList<>(commits);
+            commits.stream()
+                    .collect(Collectors.groupingBy(
+                            Position::topic, Collectors.mapping(Position::partition, Collectors.toSet())))
+                    .forEach((name, committed) -> {
+                        TopicImage topic = image.topic(name);
+                        IntStream.range(0, topic == null ? 0 : topic.partitions())
+                                .filter(partition -> !committed.contains(partition))
+                                .forEach(partition -> offsets.add(new Position(name, partition, Position.NONE)));
+                    });
+            return new Group(id, type, state, offsets, List.of());
+        }
+    }
 
     /**
      * Describes a partition of a share group.
@@ -64,7 +84,10 @@ public record NodeReport(
     public record Deliveries(long lag, long exhausted) {}
 
     /** Names an offset of a partition. */
-    public record Position(String topic, int partition, long offset) {}
+    public record Position(String topic, int partition, long offset) {
+        /** The offset of a partition in which a group has not committed. */
+        public static final long NONE = -1;
+    }
 
     /** Describes a transaction that is open, or whose markers are being written. */
     public record OpenTransaction(

@@ -69,6 +69,11 @@ public final class Decoder {
         return BlockRows.record(record.offset(), record.timestampMs(), key.bytes, value.bytes, record.headers());
     }
 
+    /** Returns the id of a schema with which some bytes seem to begin, or 0. */
+    public static int idOf(ByteBuffer bytes) {
+        return mayHaveId(bytes, 0, bytes.remaining()) ? bytes.getInt(1) : 0;
+    }
+
     /** {@code WireFormat} would require a copy, and its jar. */
     private static boolean mayHaveId(ByteBuffer bytes, int from, int size) {
         return size >= HEADER_BYTES && bytes.get(from) == 0 && bytes.getInt(from + 1) > 0;

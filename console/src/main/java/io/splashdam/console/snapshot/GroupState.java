@@ -1,5 +1,6 @@
 package io.splashdam.console.snapshot;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.splashdam.console.report.NodeReport;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +16,7 @@ public record GroupState(String id, String type, String state, int coordinator, 
     /**
      * Describes how far a group has read a partition.
      *
+     * @param offset -1 if the group has not committed; the lag then counts from the log start offset
      * @param highWatermark -1 if the leader has not reported; the lag is 0 then
      * @param lagMs for how long the next record has been waiting
      * @param deleted the offsets from the committed one to the log start offset, which the lag does not include
@@ -33,6 +35,18 @@ public record GroupState(String id, String type, String state, int coordinator, 
             boolean mayBeOlder,
             boolean isBlocked,
             long exhausted) {
+
+        @JsonIgnore
+        public boolean isCommitted() {
+            return offset != NodeReport.Position.NONE;
+        }
+
+        /** Returns the committed offset, or else the log start offset as far as it is known. */
+        public long nextOffset(Snapshot snapshot) {
+            TopicState state = snapshot.topics().get(topic);
+            NodeReport.Replica leader = state == null ? null : state.leaders().get(partition);
+            return isCommitted() || leader == null ? Math.max(0, offset) : leader.startOffset();
+        }
 
         /** Returns the progress of a share group with this start offset, which may have completed later records. */
         Progress with(NodeReport.Deliveries deliveries) {

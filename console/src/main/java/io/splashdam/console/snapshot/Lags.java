@@ -165,6 +165,6 @@ final class Lags {
     /** A consumer that has read everything may stay before the last transaction marker, so one offset does not count. */
     private static long deleted(Position committed, Replica leader) {
         long offsets = leader.startOffset() - committed.offset();
-        return offsets > 1 ? offsets : 0;
+        return committed.offset() != Position.NONE && offsets > 1 ? offsets : 0;
     }
 }

@@ -137,15 +137,19 @@ public final class Observer {
     private Reading reading(NodeReport.Group group, TopicState topic, List<Progress> partitions) {
         partitions.sort(Comparator.comparingInt(Progress::partition));
         long offsets = 0;
+        int commits = 0;
         long lag = 0;
         long lagMs = 0;
         for (Progress each : partitions) {
-            offsets += each.offset();
+            if (each.isCommitted()) {
+                offsets += each.offset();
+                commits++;
+            }
             lag += each.lag();
             lagMs = Math.max(lagMs, each.lagMs());
         }
-        // The first commit for a partition is not progress, so the number of partitions is part of the key.
-        List<?> key = List.of(group.id(), topic.name(), partitions.size());
+        // The first commit for a partition is not progress, so the number of committed partitions is part of the key.
+        List<?> key = List.of(group.id(), topic.name(), commits, partitions.size());
         slowRates.forgetIfReset(List.of("lag", key), List.of("offsets", key), offsets);
         double committed = slowRates.ofCounter(List.of("offsets", key), monotonicMs, offsets);
         double growth = slowRates.ofGauge(List.of("lag", key), monotonicMs, lag);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import io.splashdam.broker.console.WindowedKeys;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
@@ -159,6 +160,12 @@ class FilterTest {
         for (String condition : List.of("key = \"ann\"", "key = ann", "key <= ann", "key = 616e6e" + window)) {
             assertThat(filter(condition).matches(0, ann)).as(condition).isTrue();
         }
+        byte[] key = Format.HEX.parse("616e6e" + window);
+        String displayed = WindowedKeys.describe(key, 0, key.length);
+        for (String condition : List.of(displayed, "key = " + displayed, "key contains ann@2026-03")) {
+            assertThat(filter(condition).matches(0, ann)).as(condition).isTrue();
+        }
+        assertThat(filter("key = ann@2026-01-01T00:00:00Z").matches(0, ann)).isFalse();
         for (String condition : List.of("key = an", "key = anna", "key != ann", "key > ann")) {
             assertThat(filter(condition).matches(0, ann)).as(condition).isFalse();
         }

@@ -9,6 +9,7 @@ import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
+import io.splashdam.console.messages.Records;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
@@ -125,6 +126,7 @@ class GroupsIT {
                         .see("Start offset")
                         .see("Exhausted")
                         .checkAccessibility();
+                browser.go("topics/orders?partition=0&offset=1").see("may be open", "aside");
             }
         }
     }
@@ -140,6 +142,46 @@ class GroupsIT {
             assertThat(rows.at("/0/lagMs").asLong()).isBetween(90 * MINUTE_MS, 100 * MINUTE_MS);
             assertThat(rows.at("/1/lagMs").asLong()).isZero();
         });
+    }
+
+    @Test
+    void lagAndResetIncludeThePartitionsWithoutACommit() throws Exception {
+        splashdam.client().createTopic("clicks", 3, Map.of());
+        for (int i = 0; i < 12; i++) {
+            Records.append(splashdam, "clicks", i % 3, "key", "value");
+        }
+        Broker.of(splashdam).client().deleteRecordsBefore("clicks", 2, 2).join();
+        var offsets = Broker.of(splashdam).client().groupOffsets();
+        offsets.commit("late", Map.of(new TopicPartition("clicks", 0), 1L)).join();
+
+        await().untilAsserted(() -> {
+            JsonNode details = api.get("groups/late").json();
+            assertThat(details.at("/group/lag").asLong()).isEqualTo(3 + 4 + 2);
+            assertThat(details.at("/group/deleted").asLong()).isZero();
+        });
+        assertThat(api.get("topics/clicks/message?partition=2&offset=3")
+                        .json()
+                        .at("/groups/0/behind")
+                        .asLong())
+                .isEqualTo(2);
+        assertThat(api.send("GET /metrics", "").body())
+                .containsPattern("kafka_consumergroup_lag.*\"late\".*partition=\"2\".* 2\n");
+        try (Browser browser = Browser.open(api.console(), "groups/late")) {
+            browser.see("none", "tbody")
+                    .click("Reset offsets…")
+                    .run("await page.locator('dialog select').selectOption('latest')");
+            browser.see("skip 9").see("no offset in 2 partitions").click("Reset offsets");
+            await().untilAsserted(() ->
+                    assertThat(offsets.committed("late").join().values()).containsExactly(4L, 4L, 4L));
+        }
+    }
+
+    @Test
+    void aGroupMayBeNamedLikeAParentDirectory() {
+        commit("..", 4);
+        try (Browser browser = Browser.open(api.console(), "groups")) {
+            browser.click("..").see("Committed offset");
+        }
     }
 
     @Test

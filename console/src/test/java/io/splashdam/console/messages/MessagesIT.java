@@ -63,6 +63,46 @@ class MessagesIT {
         findAmong(Soak.size(10_000_000));
     }
 
+    @Test
+    void anEditedCopyKeepsItsPartitionAndItsLineBreaks() {
+        // Kafka's partitioner would choose partition 2 for this key.
+        Records.append(node, "orders", 0, "k", "one\r\ntwo\nthree\r\n");
+        try (Browser browser = Browser.open(api.console(), "topics/orders?partition=0&offset=0")) {
+            browser.click("Edit a copy…").run("await page.locator('dialog textarea').nth(1).focus()");
+            browser.run("await page.keyboard.press('Control+End'); await page.keyboard.type('four\\nfive')");
+            browser.click("Produce").see("offset 1", "aside");
+        }
+        assertThat(Records.read(node, "orders", 0).getLast()).isEqualTo("k=one\r\ntwo\nthree\r\nfour\r\nfive[]");
+    }
+
+    @Test
+    void theLinkOfAPartitionAndTheOptionsKeepWhatWasChosen() {
+        Records.append(node, "orders", 0, "a", "oak");
+        Records.append(node, "orders", 1, "b", "oak");
+        Records.append(node, "orders", 1, "c", "elm");
+        try (Browser browser = Browser.open(api.console(), "topics/orders/partitions")) {
+            browser.click("1").see("2 messages");
+            browser.run("await page.fill('#where', 'oak'); await page.getByLabel('Time range').selectOption('other')");
+            browser.run("await page.locator('dialog input').first().fill('2020-01-01T00:00')");
+            browser.click("Apply").see("1 match in 2 messages");
+        }
+    }
+
+    @Test
+    void escapeClosesADialogAfterAnError() {
+        Records.append(node, "orders", 0, "k", "v");
+        try (Browser browser = Browser.open(api.console(), "topics/orders?partition=0&offset=0")) {
+            browser.click("Republish…").run("await page.fill('dialog input', 'missing')");
+            // A browser takes the focus from the button while that is disabled.
+            browser.click("Republish")
+                    .see("missing", "dialog [role=alert]")
+                    .run("await page.evaluate(() => document.activeElement.blur())");
+            browser.run(
+                    "await page.keyboard.press('Escape'); await page.locator('dialog').waitFor({ state: 'detached' })");
+            browser.see("offset 0", "aside");
+        }
+    }
+
     private void findAmong(int count) {
         Browser.require();
         Records.append(

@@ -97,6 +97,24 @@ class SchemasIT {
                 .array();
     }
 
+    @Test
+    void onlyAMessageWithTheSchemaOfATopicIsRepublishedToIt() {
+        startWithRegistry(Map.of());
+        append("other", 0, null, "text".getBytes(UTF_8));
+        append("other", 0, null, order("other-value", SchemaType.PROTOBUF, RIGA));
+        append("other", 0, null, order("orders-value", SchemaType.AVRO, RIGA));
+        append("other", 0, "tombstone".getBytes(UTF_8), null);
+
+        for (int offset = 0; offset < 4; offset++) {
+            var response = api.post("topics/other/republish", Map.of("partition", 0, "offset", offset, "to", "orders"));
+            if (offset < 2) {
+                assertThat(response.error(409)).contains("orders-value");
+            } else {
+                assertThat(response.json().get("topic").asText()).isEqualTo("orders");
+            }
+        }
+    }
+
     /** An overloaded machine may exceed the time that the console waits for its registry, which it reports as a gap. */
     private JsonNode search(String topic, String where) {
         return await().atMost(Duration.ofSeconds(60))

@@ -3,12 +3,14 @@ import { useEffect, useRef, useState, useSession } from './ui.js'
 import { withParams } from './route.js'
 
 const API = new URL('api/', location.origin + location.pathname)
+// A browser resolves the names . and .. in a path, even if they are encoded. The server removes the semicolon behind them.
+const DOT_SEGMENT = /(?<=^[^?]*\/)\.\.?(?=[/?]|$)/g
 const MAX_THROTTLE_SECONDS = 10
 
 async function request(path, options) {
   let response, body
   try {
-    response = await fetch(new URL(path, API), options)
+    response = await fetch(new URL(path.replace(DOT_SEGMENT, '$&;'), API), options)
     body = await response.json()
   } catch (error) {
     throw error.name === 'AbortError' ? error : Object.assign(new Error('The node does not respond.'), { status: 0 })

@@ -7,7 +7,9 @@ import { Dialog, Facts } from './parts.js'
 /** Calls `open` with the component of a dialog. */
 export function useKeys(open) {
   useEffect(() => addEventListener('keydown', event => {
-    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest('input, textarea, select, dialog')) return
+    if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest('input, textarea, select')) return
+    // The focus may have left an open dialog, because its button was disabled.
+    if (document.querySelector('dialog[open]')) return
     const action = {
       '/': () => open(Finder), '?': () => open(Help), j: () => move(1), k: () => move(-1),
       Escape: () => document.querySelector('aside .close')?.click()

@@ -46,9 +46,9 @@ const SHARE_COLUMNS = [
 
 const partitionColumns = group => [
   { title: 'Topic', sort: 'name', cell: ({ topic, partition, offset, lag }) => html`
-    <a href=${href(path`topics/${topic}`, { partition, offset: lag > 0 && offset })}>${topic}</a>` },
+    <a href=${href(path`topics/${topic}`, lag > 0 && offset >= 0 ? { partition, offset } : { partitions: partition })}>${topic}</a>` },
   { title: 'Partition', isNumber: true, cell: row => row.partition },
-  { title: isShare(group) ? 'Start offset' : 'Committed offset', isNumber: true, cell: row => row.offset },
+  { title: isShare(group) ? 'Start offset' : 'Committed offset', isNumber: true, cell: row => row.offset < 0 ? 'none' : row.offset },
   { title: 'High watermark', isNumber: true, cell: row => row.highWatermark < 0 ? 'unknown' : row.highWatermark },
   { title: 'Lag', sort: 'lag', isNumber: true, cell: row => number(row.highWatermark < 0 ? null : row.lag) + missed(row) },
   { title: 'Lag in time', sort: 'lagMs', isNumber: true, cell: row => age(row.highWatermark < 0 ? {} : row) },

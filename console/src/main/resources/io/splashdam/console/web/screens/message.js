@@ -68,21 +68,30 @@ export function MessagePane({ topic, params: { partition, offset, keyFormat, val
   </div></aside>`
 }
 
+/** Bytes that are no UTF-8 are lost if the user has chosen the format text. */
+const isMisread = content => content?.format === 'text' && content.text.includes('\uFFFD')
+
+/** A share group has only a start offset, which says neither what has happened before it, nor which later records are open. */
+function progressOf({ type, behind }, transaction) {
+  if (type === 'share') return behind ? 'may be open' : 'accepted, rejected or given up'
+  return behind ? `not yet, ${count(behind, 'offset')} behind` : transaction === 'ABORTED' ? 'passed' : 'consumed'
+}
+
 function Details({ topic, message, groups, onSent }) {
   const [{ Open }, setDialog] = useState({})
   const { partition, offset, key, value, headers, headerCount, transaction } = message
   const isWhole = value?.format !== 'rows' && headers.length === headerCount && ![key, value].some(isDecoded) &&
-    ![key, value, ...headers.map(each => each.value)].some(each => each?.isCut)
+    ![key, value, ...headers.map(each => each.value)].some(each => each?.isCut || isMisread(each))
   const hasLongKey = key?.text.length > MAX_SHORT_CHARS
   return html`<h2>${key && !hasLongKey ? preview(key) : `Offset ${offset}`}</h2>
     <p class="dim">partition ${partition}, offset ${offset} · ${timestamp(message.timestampMs)} · ${bytes(message.bytes)}</p>
     <${Value} content=${value}/>
     <${Facts} of=${[(!key || hasLongKey) && ['Key', folded(key)], ...schemaFacts(topic, message),
       ['Transaction', ...TRANSACTIONS[transaction]]]}/>
-    ${groups.length > 0 && html`<h3>Consumer groups</h3><ul class="readers">${groups.map(({ group, behind }) => html`
+    ${groups.length > 0 && html`<h3>Consumer groups</h3><ul class="readers">${groups.map(({ group, type, behind }) => html`
       <li class=${behind ? 'slow' : null}>
         <a href=${href(path`groups/${group}`)}>${group}</a>
-        <span>${behind ? `not yet, ${count(behind, 'offset')} behind` : transaction === 'ABORTED' ? 'passed' : 'consumed'}</span>
+        <span>${progressOf({ type, behind }, transaction)}</span>
       </li>`)}</ul>`}
     ${headerCount > 0 && html`<h3>Headers${headerCount > headers.length && ` (${headers.length} of ${headerCount})`}</h3>
       <${Facts} of=${headers.map(header => [header.name, folded(header.value)])}/>`}

@@ -16,11 +16,25 @@ export const FormatChoice = ({ hasAuto, hasNull, onChange, ...props }) => html`
 /** Returns what the API accepts for a key or a value. */
 export const inputOf = content => content && { format: content.format, text: content.text }
 
+const LINE_BREAK = /\r\n?/g
+
+/** A textarea has only LF. Returns its text with the line breaks of the previous text, so that only the edit changes bytes. */
+function withLineBreaks(previous, edited) {
+  if (!previous.includes('\r')) return edited
+  const before = previous.match(/\r\n|[^]/g), isSame = (unit, char) => unit.replace(LINE_BREAK, '\n') === char
+  const most = Math.min(before.length, edited.length)
+  let head = 0, tail = 0
+  while (head < most && isSame(before[head], edited[head])) head++
+  while (head + tail < most && isSame(before.at(-1 - tail), edited.at(-1 - tail))) tail++
+  const typed = edited.slice(head, edited.length - tail).replaceAll('\n', previous.includes('\r\n') ? '\r\n' : '\n')
+  return before.slice(0, head).join('') + typed + before.slice(before.length - tail).join('')
+}
+
 /** Edits a key or a value. Typing replaces null. */
 export const Editor = ({ label, content, rows, hasNull = true, onChange }) => html`<div class="editor">
   <label>${label}
-    <textarea rows=${rows} spellcheck=${false} placeholder=${content ? '' : 'null'} value=${content?.text ?? ''}
-      onInput=${event => onChange({ format: content?.format ?? 'text', text: event.target.value })}/>
+    <textarea rows=${rows} spellcheck=${false} placeholder=${content ? '' : 'null'} value=${content?.text.replace(LINE_BREAK, '\n') ?? ''}
+      onInput=${event => onChange({ format: content?.format ?? 'text', text: withLineBreaks(content?.text ?? '', event.target.value) })}/>
   </label>
   <${FormatChoice} aria-label="Format of the ${label.toLowerCase()}" hasNull=${hasNull} value=${content?.format ?? ''}
     onChange=${format => onChange(format ? { format, text: content?.text ?? '' } : null)}/>
@@ -38,10 +52,12 @@ export function Produce({ topic, message = { value: { format: 'text', text: '' }
     headers: message.headers.map(({ name, value }) => ({ name, value: inputOf(value) }))
   })
   const { key, value, headers } = draft
+  // The producer of the original may have another partitioner, so a copy with the same key stays in its partition.
+  const usualPartition = JSON.stringify(key) === JSON.stringify(inputOf(message.key)) ? message.partition : undefined
   const change = changes => setDraft({ ...draft, ...changes })
   const changeHeader = (index, changes) => change({ headers: headers.with(index, { ...headers[index], ...changes }) })
   return html`<${Dialog} title="Produce to ${topic}" confirm=${value ? 'Produce' : 'Produce a tombstone'} onClose=${onClose}
-    onConfirm=${() => send(topic, 'produce', draft, onSent)}>
+    onConfirm=${() => send(topic, 'produce', { ...draft, partition: draft.partition ?? usualPartition }, onSent)}>
     <${Editor} label="Key" rows="1" content=${key} onChange=${content => change({ key: content })}/>
     <${Editor} label="Value" rows="8" content=${value} onChange=${content => change({ value: content })}/>
     ${headers.map((header, index) => html`<div class="editor">
@@ -53,7 +69,7 @@ export function Produce({ topic, message = { value: { format: 'text', text: '' }
     </div>`)}
     <div class="editor">
       <label>Partition
-        <input type="number" min="0" placeholder=${key ? 'Chosen by the key' : 'Any'}
+        <input type="number" min="0" placeholder=${usualPartition >= 0 ? `${usualPartition}, as the original` : key ? 'Chosen by the key' : 'Any'}
           onInput=${({ target }) => change({ partition: target.value ? target.valueAsNumber : null })}/>
       </label>
       <button type="button" class="act" onClick=${() => change({ headers: [...headers, { name: '' }] })}>Add a header</button>

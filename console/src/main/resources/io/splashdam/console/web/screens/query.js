@@ -65,7 +65,7 @@ export function QueryBar({ topic, params, error, onSearch }) {
       <${Action} onClick=${() => setDialog({ Open: Produce })}>Produce…<//>
       <button type="button" class="act main" onClick=${event => search(event, { tail: !tail })}>${tail ? 'Stop tail' : 'Live tail'}</button>
     </form>
-    ${Open && html`<${Open} topic=${topic} params=${params} onSent=${onSearch} onClose=${() => setDialog({})}/>`}`
+    ${Open && html`<${Open} topic=${topic} params=${{ ...params, where: input.current.value.trim() }} onSent=${onSearch} onClose=${() => setDialog({})}/>`}`
 }
 
 const Examples = ({ onClose }) => html`<${Dialog} title="Filters" onClose=${onClose}>

@@ -99,7 +99,7 @@ function Partitions({ topic }) {
   const offset = (title, key) => ({ title, isNumber: true, cell: row => row.log?.[key] ?? '–' })
   const columns = [
     { title: 'Partition', sort: 'partition', cell: ({ partition }) => html`
-      <a href=${href(path`topics/${topic}`, { partition })}>${partition}</a>` },
+      <a href=${href(path`topics/${topic}`, { partitions: partition })}>${partition}</a>` },
     { title: 'State', cell: row => html`<span class="toned">${stateOf(row).text}</span>` },
     { title: 'Leader', cell: row => row.leader < 0 ? '–' : row.leader },
     { title: 'Replicas', cell: row => row.replicas.join(', ') },

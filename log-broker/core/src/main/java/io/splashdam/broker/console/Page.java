@@ -1,5 +1,6 @@
 package io.splashdam.broker.console;
 
+import io.splashdam.broker.access.HttpGuard;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,16 @@ public record Page(
     /** Returns a page that says what is wrong. */
     public static Page error(int status, String reason) {
         return json(status, new JsonObject().with("error", reason));
+    }
+
+    /** Returns a page that refuses a request. A browser shows the response to a failed login itself, so it gets plain text. */
+    public static Page refusal(Request request, int status, String reason) {
+        String accepted = request.headers().apply("Accept");
+        if (status != HttpGuard.UNAUTHORIZED || accepted == null || !accepted.contains("text/html")) {
+            return error(status, reason);
+        }
+        String text = reason.replaceFirst("\\.?$", ".") + "\nReload the page to try again.\n";
+        return new Page(status, "text/plain; charset=utf-8", text, null, 0, Map.of());
     }
 
     /** Returns the same page with the header {@code Retry-After}. */

@@ -131,7 +131,7 @@ public final class Pages implements HttpHandler {
     private static @Nullable Page refusal(Request request, HttpUsers users, String permission) {
         HttpGuard.Refusal refusal =
                 HttpGuard.checkLogin(users, permission, request.headers(), request.peer(), request.isTls());
-        return refusal == null ? null : Page.error(refusal.status(), refusal.message());
+        return refusal == null ? null : Page.refusal(request, refusal.status(), refusal.message());
     }
 
     private List<ApplicationPages> named(String name) {

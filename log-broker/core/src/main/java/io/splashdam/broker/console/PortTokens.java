@@ -29,7 +29,8 @@ final class PortTokens {
         if (!protect(users) || hasToken(request)) {
             return null;
         }
-        return Page.error(
+        return Page.refusal(
+                request,
                 HttpGuard.UNAUTHORIZED,
                 "This port receives webhooks, so its pages require the token of a source, or the secret of a source without a token;"
                         + " send the header Authorization: Bearer TOKEN, or give it to a browser as the password of any user");

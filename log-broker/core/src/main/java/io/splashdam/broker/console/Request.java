@@ -64,6 +64,8 @@ public record Request(
         return path.isEmpty()
                 ? List.of()
                 : Stream.of(path.split("/", -1))
+                        // Clients resolve the names . and .. unless a semicolon follows them.
+                        .map(segment -> segment.matches("\\.\\.?;") ? segment.replace(";", "") : segment)
                         .map(segment -> URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8))
                         .toList();
     }

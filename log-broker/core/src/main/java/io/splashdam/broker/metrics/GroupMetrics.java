@@ -23,12 +23,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -181,6 +183,23 @@ public final class GroupMetrics implements GroupListener, MetricSource {
                     lag.addDetail(Math.max(0, partition.highWatermark() - each.offset()), labels);
                 }
                 offset.addDetail(each.offset(), labels);
+            }
+        }
+        offsets.stream()
+                .filter(each -> each.offset() >= 0)
+                .collect(Collectors.groupingBy(
+                        FetchedOffset::topic, Collectors.mapping(FetchedOffset::partition, Collectors.toSet())))
+                .forEach((topic, committed) -> writeUncommitted(lag, group, topic, committed));
+    }
+
+    /** A consumer commits no offset for a partition until it has read a record of it, so all records of such a partition wait. */
+    private void writeUncommitted(Family lag, String group, String name, Set<Integer> committed) {
+        TopicImage topic = image.get().topic(name);
+        for (int number = 0; topic != null && number < topic.partitions(); number++) {
+            Partition partition = committed.contains(number) ? null : partitions.of(topic.id(), number);
+            long records = partition == null ? 0 : partition.highWatermark() - partition.startOffset();
+            if (records > 0) {
+                lag.addDetail(records, "consumergroup", group, "topic", name, "partition", String.valueOf(number));
             }
         }
     }
