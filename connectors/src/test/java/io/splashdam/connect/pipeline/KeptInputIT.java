@@ -75,6 +75,21 @@ class KeptInputIT {
     }
 
     @Test
+    void aTableIsCompactedAsLateAsTheBrokersPermit() throws Exception {
+        String dayMs = String.valueOf(Duration.ofDays(1).toMillis());
+        try (Splashdam splashdam = Splashdam.inMemory(Map.of("log.cleaner.max.compaction.lag.ms", dayMs))) {
+            run(program(), splashdam);
+            assertThat(settings(splashdam, "shops")).isEqualTo(table(dayMs));
+
+            run(program().keepInput(Duration.ofHours(1)), splashdam);
+            assertThat(settings(splashdam, "shops")).isEqualTo(table("3600000"));
+
+            run(program().keepInput(Duration.ofDays(30)), splashdam);
+            assertThat(settings(splashdam, "shops")).isEqualTo(table(dayMs));
+        }
+    }
+
+    @Test
     void theLimitFollowsTheProgram() throws Exception {
         try (Splashdam splashdam = Splashdam.inMemory()) {
             run(program().keepInput(Duration.ofDays(30)), splashdam);

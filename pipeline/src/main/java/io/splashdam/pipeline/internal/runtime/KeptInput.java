@@ -84,7 +84,9 @@ final class KeptInput {
         Map<String, Created> next = new TreeMap<>(created);
         for (TopicDefinition topic : missing) {
             if (topics().contains(topic.name())) {
-                next.put(topic.name(), new Created(LogClient.forEventTimes(topic.settings()), nowMs, 0));
+                next.put(
+                        topic.name(),
+                        new Created(brokers.permitted(LogClient.forEventTimes(topic.settings())), nowMs, 0));
             }
         }
         store(next);
@@ -139,7 +141,7 @@ final class KeptInput {
         if (before.settings().containsKey(CLEANUP) && !retention.declared(topic).containsKey(CLEANUP)) {
             changes.put(CLEANUP, "delete");
         }
-        changes.putAll(retention.ofInput(topic, limit));
+        changes.putAll(brokers.permitted(retention.ofInput(topic, limit)));
         if (brokers.isByTimestamp()
                 && !changes.getOrDefault(RETENTION_MS, UNLIMITED).equals(UNLIMITED)) {
             changes.put(RETENTION_MS, BrokerRetention.LEFT_TO_PIPELINE);

@@ -144,6 +144,13 @@ public final class StartChecks {
         for (TopicDefinition topic : missing) {
             Map<String, String> settings = kept.brokers().forNewTopic(LogClient.forEventTimes(topic.settings()));
             logClient.createTopicIfAbsent(topic.name(), topic.partitions(), settings);
+            if (kept.brokers().shortensHistory(topic.settings())) {
+                log.warn(
+                        "Topic {} is compacted after {} ms, because of log.cleaner.max.compaction.lag.ms of the brokers."
+                                + " A recalculation lacks the earlier versions of its rows from then on",
+                        topic.name(),
+                        kept.brokers().maxCompactionLagMs());
+            }
             // An embedded broker logs it itself.
             if (logClient.host() == null) {
                 log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));

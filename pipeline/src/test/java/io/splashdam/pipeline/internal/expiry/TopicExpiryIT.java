@@ -30,7 +30,7 @@ class TopicExpiryIT {
 
     @BeforeEach
     void createTopic() {
-        log.createTopicIfAbsent("results", 1, new BrokerRetention(true, 1).forNewTopic(Map.of()));
+        log.createTopicIfAbsent("results", 1, new BrokerRetention(true, 1, Long.MAX_VALUE).forNewTopic(Map.of()));
     }
 
     @AfterEach
