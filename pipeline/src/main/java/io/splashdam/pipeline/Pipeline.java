@@ -114,6 +114,8 @@ public final class Pipeline implements AutoCloseable {
      * and the sources of joined tables have filled them. It never recalculates by itself. After {@link #recalculate()}, it
      * also waits for the results of the existing input, while producers and HTTP sources can write.
      *
+     * <p>If a version with other stages, topics, stores or connectors runs on the cluster, this method first waits until that has stopped.
+     *
      * <p>Once all parts are open, a part that fails is {@linkplain #paused paused}, and the others continue. If this method waits
      * for that part, it returns only after the console or another thread has let the part continue.
      *

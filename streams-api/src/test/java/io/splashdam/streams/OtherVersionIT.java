@@ -59,8 +59,7 @@ class OtherVersionIT {
     void anInstanceWaitsUntilTheOtherVersionHasStopped() throws Exception {
         KafkaStreams old = start(OtherVersionIT::repartitioned, cluster());
         catchUp(old);
-        KafkaStreams next = started(new KafkaStreams(
-                build(Rig::copy), settings("bootstrap.servers", rig.bootstrap())));
+        KafkaStreams next = started(new KafkaStreams(build(Rig::copy), settings("bootstrap.servers", rig.bootstrap())));
         eventually(() -> assertThat(stateOf(next)).isEqualTo("WAITING"));
 
         expectCopied("a");
@@ -79,7 +78,7 @@ class OtherVersionIT {
                     throw new IllegalStateException("stop");
                 })
                 .to("out");
-        failureOf(start(failing, cluster()));
+        failureOf(rig.start(Mode.EMBEDDED, failing, "exchange", "packed"));
         KafkaStreams old = new KafkaStreams(build(OtherVersionIT::repartitioned), config(), cluster());
         old.pause();
         assertThat(started(old).await(State.RUNNING, TIMEOUT)).isTrue();
@@ -223,13 +222,14 @@ class OtherVersionIT {
 
     /** The change also applies to the copies that an object returns, such as a client with other settings. */
     private static <T> T changed(Class<T> type, Object target, Change change) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
-            try {
-                Object result = change.apply(target, method, arguments);
-                return type.isInstance(result) ? changed(type, result, change) : result;
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        }));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
+                    try {
+                        Object result = change.apply(target, method, arguments);
+                        return type.isInstance(result) ? changed(type, result, change) : result;
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
     }
 }

@@ -153,8 +153,10 @@ class RollingDeployIT {
 
     @Test
     void editedFunctionsRunBesideTheOldOnesAndHealthSaysSo() throws Exception {
-        Service old = serve(version(builder -> input(builder).mapValues(value -> value).to("out")));
-        Service next = serve(version(builder -> input(builder).mapValues(value -> value.strip()).to("out")));
+        Service old = serve(
+                version(builder -> input(builder).mapValues(value -> value).to("out")));
+        Service next = serve(version(
+                builder -> input(builder).mapValues(value -> value.strip()).to("out")));
 
         for (Service each : List.of(old, next)) {
             await().atMost(WAIT)

@@ -171,7 +171,9 @@ public final class AppThreads {
                 threads.add(sharing.thread(number, listener));
             }
         } else {
-            election = topology.subTopologies().isEmpty() ? null : logClient.election(config.applicationId(), server, gate.version());
+            election = topology.subTopologies().isEmpty()
+                    ? null
+                    : logClient.election(config.applicationId(), server, gate.version());
             threads.addAll(new StandaloneThreads(watch, context, openStores, election).create(listener));
             usePlan(watch.plan());
         }

@@ -267,7 +267,8 @@ public final class Lifecycle {
 
     /** Does the part of the start that does not need the log. */
     private AppThreads open() {
-        AppThreads opened = new AppThreads(topology, planning, gate, context, events, restoreListener, server, stuck, looks);
+        AppThreads opened =
+                new AppThreads(topology, planning, gate, context, events, restoreListener, server, stuck, looks);
         opened.open(standbyListener);
         context.logClient().retain();
         HostBroker host = context.logClient().host();

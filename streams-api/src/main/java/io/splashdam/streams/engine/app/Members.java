@@ -42,7 +42,13 @@ final class Members {
     private volatile List<HostTasks> hosts = List.of();
 
     /** @param server {@code application.server}, or empty */
-    Members(TopicWatch topics, InstanceContext instance, StateDirectory directory, AppStores opener, String server, GroupVersion version) {
+    Members(
+            TopicWatch topics,
+            InstanceContext instance,
+            StateDirectory directory,
+            AppStores opener,
+            String server,
+            GroupVersion version) {
         this.version = version;
         this.topics = topics;
         this.instance = instance;

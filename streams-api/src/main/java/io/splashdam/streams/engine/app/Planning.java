@@ -99,7 +99,8 @@ final class Planning {
             return start;
         }
         // The plan depends on the state, so the other names need another plan.
-        Start paired = examine(withNames(EarlierRuns.read(declared, settings, logClient), pairing.get()), planned, isEarly);
+        Start paired =
+                examine(withNames(EarlierRuns.read(declared, settings, logClient), pairing.get()), planned, isEarly);
         if (paired.changes().fitsItsNames()) {
             return paired;
         }

@@ -72,8 +72,8 @@ public final class VersionGate {
                 .filter(sink -> sink.topicExtractor() == null)
                 .map(sink -> "writes " + sink.topic());
         Stream<String> stores = stage.stores().stream()
-                .map(store -> "stores " + store.storedName() + " " + store.shape().kind() + " "
-                        + store.shape().retentionMs());
+                .map(store -> "stores " + store.storedName() + " "
+                        + store.shape().kind() + " " + store.shape().retentionMs());
         return Stream.of(inputs, outputs, stores)
                 .flatMap(each -> each)
                 .distinct()

@@ -59,7 +59,12 @@ public final class ChangeCheck {
      * @param isEarly true while another version runs. The check then assumes that it will stop, and leave no unread records and no open calls
      */
     public ChangeCheck(
-            ExecutionPlan execution, StateNames names, EarlierRuns earlier, AppSettings settings, LogClient logClient, boolean isEarly) {
+            ExecutionPlan execution,
+            StateNames names,
+            EarlierRuns earlier,
+            AppSettings settings,
+            LogClient logClient,
+            boolean isEarly) {
         this.isEarly = isEarly;
         this.execution = execution;
         this.topology = execution.topology();

@@ -55,7 +55,13 @@ final class KafkaElection implements Election {
     private volatile @Nullable RuntimeException failure;
     private volatile boolean isClosing;
 
-    private KafkaElection(ClientSettings settings, String work, String member, String topic, String announcement, GroupVersion version) {
+    private KafkaElection(
+            ClientSettings settings,
+            String work,
+            String member,
+            String topic,
+            String announcement,
+            GroupVersion version) {
         this.version = version;
         this.settings = settings;
         this.work = work;
@@ -65,7 +71,13 @@ final class KafkaElection implements Election {
         this.thread = new Thread(this::run, work + "-election");
     }
 
-    static Election join(ClientSettings settings, String work, String member, String topic, String announcement, GroupVersion version) {
+    static Election join(
+            ClientSettings settings,
+            String work,
+            String member,
+            String topic,
+            String announcement,
+            GroupVersion version) {
         KafkaElection election = new KafkaElection(settings, work, member, topic, announcement, version);
         election.thread.setDaemon(true);
         election.thread.start();
@@ -98,7 +110,8 @@ final class KafkaElection implements Election {
                 Map.of(ElectionAssignor.ELECTION, this));
         // This consumer reads no records.
         config.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
-        try (KafkaConsumer<?, ?> consumer = new KafkaConsumer<>(VersionedAssignor.offer(config, new ElectionAssignor(), version))) {
+        try (KafkaConsumer<?, ?> consumer =
+                new KafkaConsumer<>(VersionedAssignor.offer(config, new ElectionAssignor(), version))) {
             consumer.subscribe(List.of(topic), new ReadNothing(consumer));
             while (!isClosing) {
                 if (isVerificationDue.getAndSet(false)) {

@@ -64,7 +64,8 @@ public final class PipelineVersion implements AutoCloseable {
         this.apps = apps;
         this.version = GroupVersion.of(parts
                 + apps.stream()
-                        .map(app -> app.id() + " " + app.lifecycle().gate().version().digest())
+                        .map(app -> app.id() + " "
+                                + app.lifecycle().gate().version().digest())
                         .sorted()
                         .toList());
         this.clientId = clientIdPrefix() + UUID.randomUUID();
@@ -84,7 +85,8 @@ public final class PipelineVersion implements AutoCloseable {
     public boolean tryToEnter() {
         turn = logClient.hasGroups() ? joinGroup() : showInBroker();
         if (turn == Turn.OPEN) {
-            // The members of a killed process expire at different times, and an application may run without its pipeline.
+            // The members of a killed process expire at different times, and an application may run without its
+            // pipeline.
             turn = apps.stream()
                     .map(app -> app.lifecycle().lookForOtherVersion())
                     .reduce(Turn.OPEN, Turn::and);

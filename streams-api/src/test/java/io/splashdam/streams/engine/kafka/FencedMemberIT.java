@@ -46,7 +46,12 @@ class FencedMemberIT {
     @Test
     void aNodeJoinsItsElectionAgain() throws Exception {
         try (Election election = KafkaElection.join(
-                ClientSettings.of(bootstrap, SETTINGS), "work", "node-1", "__consumer_offsets", "", GroupVersion.NONE)) {
+                ClientSettings.of(bootstrap, SETTINGS),
+                "work",
+                "node-1",
+                "__consumer_offsets",
+                "",
+                GroupVersion.NONE)) {
             await().atMost(WAIT).until(() -> election.role() == Election.Role.ACTIVE);
 
             awaitOtherMember("work-election", replaceMember("work-election", "__consumer_offsets"));
