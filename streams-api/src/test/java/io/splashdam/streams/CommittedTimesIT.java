@@ -117,10 +117,16 @@ class CommittedTimesIT {
     /** The instances do not trust each other's times while both run. */
     @Test
     void rollingChangeOfTheLineageEndsItsWait(@TempDir Path second) throws Exception {
-        Consumer<StreamsBuilder> before = builder -> finalResults(
-                delayed(builder.stream("in"), Duration.ofSeconds(2)).repartition());
-        Consumer<StreamsBuilder> after =
-                before.andThen(builder -> builder.stream("in").to("released"));
+        // Both versions have the same topics and stores. Only the route to the topic "released" differs.
+        Consumer<StreamsBuilder> before = builder -> {
+            KStream<String, String> orders = delayed(builder.stream("in"), Duration.ofSeconds(2));
+            finalResults(orders.repartition());
+            orders.to("released");
+        };
+        Consumer<StreamsBuilder> after = builder -> {
+            finalResults(delayed(builder.stream("in"), Duration.ofSeconds(2)).repartition());
+            builder.stream("in").to("released");
+        };
         try (KafkaStreams old = rig.start(Mode.MEMBER, before, "heartbeat.interval.ms", 100)) {
             Rig.catchUp(old);
             KafkaStreams next =

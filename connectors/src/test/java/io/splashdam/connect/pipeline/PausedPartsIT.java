@@ -195,15 +195,15 @@ class PausedPartsIT {
 
     @Test
     void anotherProcessKnowsAPauseAndCanEndIt() throws Exception {
-        KafkaCluster cluster = KafkaCluster.at(splashdam.listen(0), Map.of());
+        String bootstrap = splashdam.listen(0);
         int port = FreePorts.next();
         // This process has no task of the application, so it never meets its records.
         PipelineBuilder bystander = Pipeline.builder("shop")
                 .topic("copies", 1)
                 .sink("other", "copies", context -> new TableSink())
                 .set("console", "127.0.0.1:" + port);
-        try (Pipeline other = bystander.build(cluster);
-                Pipeline failing = shop("a").build(cluster)) {
+        try (Pipeline other = bystander.build(UnseenVersion.on(bootstrap));
+                Pipeline failing = shop("a").build(KafkaCluster.at(bootstrap, Map.of()))) {
             other.serve();
             failing.serve();
             write("orders", "s1", "{\"cents\":1}", "hello", "{\"cents\":13}");

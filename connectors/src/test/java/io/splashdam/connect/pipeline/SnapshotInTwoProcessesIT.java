@@ -184,8 +184,9 @@ class SnapshotInTwoProcessesIT extends SnapshotFixture {
                             .until(() -> rows < 0 || records(log, "shops") > rows);
                     return FileSink.into(directory.resolve("out")).open(context);
                 };
+                var slowly = definition.get().sink("matches", slow).set("state.dir", directory.resolve("2"));
                 try (var one = inProcess(definition.get(), "1", bootstrap);
-                        var two = inProcess(definition.get().sink("matches", slow), "2", bootstrap)) {
+                        var two = slowly.build(UnseenVersion.on(bootstrap))) {
                     var first = launch(one, isEnding);
                     awaitSource(one, ConnectorState.RUNNING);
                     var second = launch(two, isEnding);
