@@ -28,7 +28,6 @@ class ArchitectureTest {
             "pipeline.ApplicationTotals",
             "pipeline.GroupOffsets",
             "pipeline.ManagedApplication",
-            "pipeline.PipelineVersion",
             "pipeline.RecordPaths",
             "pipeline.SerdeFormat",
             "pipeline.StoredApplication",

@@ -5,7 +5,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.streams.engine.log.LogAccessFailure;
-import io.splashdam.streams.engine.pipeline.PipelineVersion;
+import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +24,15 @@ final class Rollout implements AutoCloseable {
 
     private final PipelineInstance instance;
     private final String id;
-    private final PipelineVersion version;
+    private final ManagedApplication.Version version;
 
     /** @param code returns a hash of the functions and settings of the parts */
     Rollout(PipelineInstance instance, Supplier<String> code, Runnable onChange) {
         PartGraph parts = instance.definition().graph();
         this.instance = instance;
         this.id = parts.id();
-        this.version = new PipelineVersion(instance.logClient(), id, describe(parts), instance.apps(), code, onChange);
+        this.version = ManagedApplication.versionOf(
+                instance.logClient(), id, describe(parts), instance.apps(), code, onChange);
     }
 
     private static String describe(PartGraph parts) {

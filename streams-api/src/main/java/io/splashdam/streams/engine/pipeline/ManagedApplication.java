@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.changes.Rescaling;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.order.ReplayTimes;
@@ -25,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Gives a pipeline the control over an application that {@link KafkaStreams} does not offer. Thread-safe. */
 public final class ManagedApplication {
@@ -54,6 +56,39 @@ public final class ManagedApplication {
         boolean await(Duration timeout) throws InterruptedException;
     }
 
+    /** Lets only one version of a pipeline run at a time. One thread calls {@link #tryToEnter}, and any thread the other methods. */
+    public interface Version extends AutoCloseable {
+        /**
+         * Returns true if this process may start its parts. Otherwise, the call has to be repeated after a {@link #pause}.
+         *
+         * @throws LogAccessFailure if the pipeline runs in the process of its broker, and this is another process
+         */
+        boolean tryToEnter();
+
+        /** Returns true if the last attempt has found another version. */
+        boolean isTaken();
+
+        /** Returns the time until the next attempt. */
+        Duration pause();
+
+        /** Says in the log and in the probes that this process waits, until it has entered. */
+        void showWait();
+
+        /** Returns the text of {@link #showWait}, or an empty text. */
+        String waitReason();
+
+        /** Returns the number of different hashes of the code among the running processes. It is 0 if that is unknown. */
+        int codeCount();
+
+        /** Returns a failure if another version has taken over while this process was cut off from the cluster, and otherwise null. */
+        @Nullable
+        LogAccessFailure failure();
+
+        /** Lets another version start, unless further processes run this one. */
+        @Override
+        void close();
+    }
+
     private ManagedApplication(KafkaStreams streams) {
         this.streams = streams;
         this.lifecycle = streams.unwrap(Lifecycle.class);
@@ -70,6 +105,23 @@ public final class ManagedApplication {
         Lifecycle.connect(all.stream().map(app -> app.lifecycle).toList());
         all.forEach(app -> app.lifecycle.onChange(onChange));
         return all;
+    }
+
+    /**
+     * Returns the version of a pipeline, which has not entered.
+     *
+     * @param parts describes the sources, applications and sinks, and their topics
+     * @param code returns a hash of the functions and settings, which may differ between processes of one version
+     * @param onRefused is called by another thread if there may be a {@link Version#failure}
+     */
+    public static Version versionOf(
+            LogClient logClient,
+            String pipelineId,
+            String parts,
+            List<ManagedApplication> apps,
+            Supplier<String> code,
+            Runnable onRefused) {
+        return new PipelineVersion(logClient, pipelineId, parts, apps, code, onRefused);
     }
 
     public KafkaStreams streams() {

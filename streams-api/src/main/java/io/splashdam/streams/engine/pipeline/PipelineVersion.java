@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One thread calls {@link #tryToEnter}. Any thread may call the other methods.
  */
-public final class PipelineVersion implements AutoCloseable {
+final class PipelineVersion implements ManagedApplication.Version {
     private static final Logger log = LoggerFactory.getLogger(PipelineVersion.class);
 
     private final LogClient logClient;
@@ -43,14 +43,7 @@ public final class PipelineVersion implements AutoCloseable {
 
     private boolean isClosed;
 
-    /**
-     * Creates a version that has not entered.
-     *
-     * @param parts describes the sources, applications and sinks, and their topics
-     * @param code returns a hash of the functions and settings, which may differ between processes of one version
-     * @param onRefused is called by another thread if there may be a {@link #failure}
-     */
-    public PipelineVersion(
+    PipelineVersion(
             LogClient logClient,
             String pipelineId,
             String parts,
@@ -77,11 +70,7 @@ public final class PipelineVersion implements AutoCloseable {
         return work + "-" + version.digest() + "-";
     }
 
-    /**
-     * Returns true if this process may start its parts. Otherwise, the call has to be repeated after a {@link #pause}.
-     *
-     * @throws LogAccessFailure if the pipeline runs in the process of its broker, and this is another process
-     */
+    @Override
     public boolean tryToEnter() {
         turn = logClient.hasGroups() ? joinGroup() : showInBroker();
         if (turn == Turn.OPEN) {
@@ -136,17 +125,17 @@ public final class PipelineVersion implements AutoCloseable {
         }
     }
 
-    /** Returns true if the last attempt has found another version. */
+    @Override
     public boolean isTaken() {
         return turn == Turn.TAKEN;
     }
 
-    /** Returns the time until the next attempt. */
+    @Override
     public Duration pause() {
         return turn.pause();
     }
 
-    /** Says in the log and in the probes that this process waits, until it has entered. */
+    @Override
     public void showWait() {
         show(VersionGate.explainWait(subject));
         log.warn("{}", waitReason);
@@ -157,18 +146,18 @@ public final class PipelineVersion implements AutoCloseable {
         apps.forEach(app -> app.lifecycle().gate().showWait(reason));
     }
 
-    /** Returns the text of {@link #showWait}, or an empty text. */
+    @Override
     public String waitReason() {
         return waitReason;
     }
 
-    /** Returns the number of different hashes of the code among the running processes. It is 0 if that is unknown. */
+    @Override
     public int codeCount() {
         VersionMember joined = member;
         return joined == null ? 0 : joined.labels().size();
     }
 
-    /** Returns a failure if another version has taken over while this process was cut off from the cluster, and otherwise null. */
+    @Override
     public @Nullable LogAccessFailure failure() {
         VersionMember joined = member;
         return hasEntered && joined != null && joined.isRefused()
@@ -179,7 +168,6 @@ public final class PipelineVersion implements AutoCloseable {
                 : null;
     }
 
-    /** Lets another version start, unless further processes run this one. */
     @Override
     public synchronized void close() {
         isClosed = true;

@@ -7,7 +7,7 @@
  *                           SerdeFormat: the classes in its topics     RecordPaths: where the records of an input go
  *   a running application   ManagedApplication: controls it            ApplicationTotals: what it has done
  *                           SubTopologyOrder: which tasks finish first
- *                           PipelineVersion: whether processes with other parts run
+ *                           ManagedApplication.Version: whether processes with other parts run
  *   a stopped application   StoredApplication: its topics, commits and local stores
  *   a sink                  GroupOffsets: its committed offsets, and the copies that outlast their expiry
  * </pre>
