@@ -93,13 +93,23 @@ public final class StartChecks {
 
     /** Runs all checks, and then creates the missing topics. A refusal leaves the log unchanged. */
     void checkAndCreateTopics(boolean isService) {
+        create(check(isService, false));
+    }
+
+    /** Runs the checks of a service whose results do not depend on how the running version stops. Changes nothing. */
+    void checkEarly() {
+        var _ = check(true, true);
+    }
+
+    /** Returns the missing topics. */
+    private List<TopicDefinition> check(boolean isService, boolean isEarly) {
         List<TopicDefinition> missing = TopicPlan.missingTopics(parts, logClient);
         if (!parts.plugins().isEmpty()) {
             // Unlike our own sources, plugins do not notice that an unfinished reset has emptied their topics.
             new StoredApplication(logClient, parts.id()).expectNothingPending();
         }
         try {
-            instance.apps().forEach(app -> app.check(partitionCounts(missing)));
+            instance.apps().forEach(app -> app.check(partitionCounts(missing), isEarly));
         } catch (StartFailure e) {
             if (e.kind() == StartFailure.Kind.CHANGED_STATE) {
                 PlanPreview.throwConflicts(parts, previews(), PipelineRemedies.recalculate(isService));
@@ -107,7 +117,7 @@ public final class StartChecks {
             throw e;
         }
         new RenameCheck(parts, logClient).verify();
-        create(missing);
+        return missing;
     }
 
     /** Creates the missing topics as a start would. */
@@ -134,6 +144,13 @@ public final class StartChecks {
         for (TopicDefinition topic : missing) {
             Map<String, String> settings = kept.brokers().forNewTopic(LogClient.forEventTimes(topic.settings()));
             logClient.createTopicIfAbsent(topic.name(), topic.partitions(), settings);
+            if (kept.brokers().shortensHistory(topic.settings())) {
+                log.warn(
+                        "Topic {} is compacted after {} ms, because of log.cleaner.max.compaction.lag.ms of the brokers."
+                                + " A recalculation lacks the earlier versions of its rows from then on",
+                        topic.name(),
+                        kept.brokers().maxCompactionLagMs());
+            }
             // An embedded broker logs it itself.
             if (logClient.host() == null) {
                 log.info("Created topic {} with partitions={}", topic.name(), logClient.partitionCount(topic.name()));
