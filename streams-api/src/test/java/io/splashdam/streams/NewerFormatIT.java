@@ -1,5 +1,6 @@
 package io.splashdam.streams;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +12,8 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -113,7 +116,7 @@ class NewerFormatIT {
 
         var entries =
                 CompactedTopic.read(Embedded.on(rig.splashdam).unwrap(LogClient.class), "app-store-definitions", 0);
-        assertThat(entries.entrySet()).hasSizeGreaterThan(1).first().isEqualTo(Map.entry("@format", "5"));
+        assertThat(entries.entrySet()).hasSizeGreaterThan(1).first().isEqualTo(Map.entry("@format", "4"));
     }
 
     @Test
@@ -122,6 +125,22 @@ class NewerFormatIT {
         rig.lines.writeByKey("app-splashdam-reset", "state", "paused");
 
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, Rig::copy)).hasMessageContaining("has not finished");
+    }
+
+    @Test
+    void theOffsetsBeforeTimersNameTheirFormat() throws Exception {
+        try (KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream("in")
+                        .groupBy((key, value) -> value)
+                        .silentFor(Duration.ofHours(1))
+                        .to("out"))) {
+            Rig.catchUp(app);
+        }
+
+        var commits = Embedded.on(rig.splashdam).unwrap(LogClient.class).latestCommits("app");
+        String metadata = commits.get(new TopicPartition("in", 0)).metadata();
+        assertThat(new String(Base64.getDecoder().decode(metadata), ISO_8859_1)).contains("@format\0\0\0\0\0\0\0\5");
     }
 
     /** A running instance meets such an offset when it takes over a task from a newer instance. */

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * keep their content, so a repetition after a crash has the same input. Used by one thread.
  *
  * <pre>
- *   checks ─► the format in the former topics ─► applications ─► offsets of sources ─► all other records, in one commit
+ *   checks ─► format 4 in the former topics ─► applications ─► offsets of sources ─► all other records, in one commit
  *             (the earlier version refuses)                                          (the migration is no longer due)
  * </pre>
  */
@@ -116,7 +116,7 @@ public final class PipelineMigration {
         }
     }
 
-    /** Format 3 has only existed between two releases. A later format is the mark of an interrupted migration. */
+    /** Format 3 has only existed between two releases. Format 4 is the mark of an interrupted migration. */
     private void checkFormat(String topic) {
         String version = CompactedTopic.read(logClient, topic, 0).get(FormatVersion.KEY);
         FormatVersion.APPLICATION.check("Topic " + topic, version, PipelineMigration::conflict);
@@ -159,7 +159,7 @@ public final class PipelineMigration {
                 "Pipeline {} has been migrated to format {}, which earlier versions of Splashdam refuse."
                         + " If you have also edited its topologies, use {}",
                 id,
-                FormatVersion.APPLICATION.current(),
+                CompactedTopic.FORMAT,
                 PipelineRemedies.RECALCULATE_ALL);
     }
 

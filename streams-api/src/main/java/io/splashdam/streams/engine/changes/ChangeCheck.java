@@ -13,7 +13,6 @@ import io.splashdam.streams.engine.plan.TaskCountChange;
 import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.CallStore;
-import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import java.util.HashSet;
@@ -256,8 +255,7 @@ public final class ChangeCheck {
         if (!exchange.isChanged()) {
             changed.putAll(exchange.unrecorded());
         }
-        // Each write stores the present format, which has to precede the first entry that timers write.
-        if (!changed.isEmpty() || hasTimers()) {
+        if (!changed.isEmpty()) {
             boolean isRecorded = EarlierRuns.ifAllowed(
                     applicationId,
                     "record the definitions of its stores",
@@ -276,12 +274,6 @@ public final class ChangeCheck {
                         + " Allow it to create, write and read this topic, or set exchange=topic");
             }
         }
-    }
-
-    private boolean hasTimers() {
-        return topology.subTopologies().stream()
-                .flatMap(subTopology -> subTopology.nodes().stream())
-                .anyMatch(OperatorKind.TIMERS::is);
     }
 
     private void addNames(Map<String, StoreDefinition> changed) {

@@ -21,7 +21,8 @@ public final class CompactedTopic {
     /** The key that {@link #read} adds to definitions whose stores need a migration. They keep it until they have been migrated. */
     public static final String EARLIER_FORMAT = "@earlier-format";
 
-    private static final int FIRST_UNMIGRATED_FORMAT = 4;
+    /** The format that is written. Format 5 differs only in timers, whose tasks name it in their offsets. */
+    public static final int FORMAT = 4;
 
     private CompactedTopic() {}
 
@@ -37,7 +38,7 @@ public final class CompactedTopic {
         boolean hasDefinitions = !values.isEmpty() && topic.endsWith(EngineConfig.definitionsTopic(""));
         boolean isFirst = version == null && hasDefinitions;
         FormatVersion.APPLICATION.check("Topic " + topic, isFirst ? "1" : version, StartFailure::new);
-        if (hasDefinitions && Integer.parseInt(Objects.requireNonNull(version).strip()) < FIRST_UNMIGRATED_FORMAT) {
+        if (hasDefinitions && Integer.parseInt(Objects.requireNonNull(version).strip()) < FORMAT) {
             values.put(EARLIER_FORMAT, "true");
         }
         return values;
@@ -50,7 +51,7 @@ public final class CompactedTopic {
         // A transaction would fence other instances that start at the same time. They write the same records.
         try (OutputTransaction writer = OutputTransaction.atLeastOnce(logClient, applicationId, "definitions")) {
             // The version must be stored before anything that another version would misread.
-            String version = String.valueOf(FormatVersion.APPLICATION.current());
+            String version = String.valueOf(FORMAT);
             writer.topic(topic).append(0, row(FormatVersion.KEY, version, nowMs));
             writer.commit();
             Outputs.TopicOutput output = writer.topic(topic);
@@ -64,7 +65,7 @@ public final class CompactedTopic {
         long nowMs = System.currentTimeMillis();
         Outputs.TopicOutput output = transaction.topic(topic);
         // The version must be stored before anything that another version would misread.
-        output.append(partition, row(FormatVersion.KEY, String.valueOf(FormatVersion.APPLICATION.current()), nowMs));
+        output.append(partition, row(FormatVersion.KEY, String.valueOf(FORMAT), nowMs));
         values.forEach((key, value) -> output.append(partition, row(key, value, nowMs)));
     }
 

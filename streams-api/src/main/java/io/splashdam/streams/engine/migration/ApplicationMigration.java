@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.migration;
 
-import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.streams.engine.changes.StateReader;
 import io.splashdam.streams.engine.changes.StoreDefinition;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
@@ -71,7 +70,7 @@ public final class ApplicationMigration {
             } else {
                 write(Map.of(CompactedTopic.EARLIER_FORMAT, ""));
             }
-            log.info("Application {} has the format {} now", id, FormatVersion.APPLICATION.current());
+            log.info("Application {} has the format {} now", id, CompactedTopic.FORMAT);
         }
     }
 

@@ -100,6 +100,7 @@ public final class TimerClock {
     public void connect(LongSupplier firstDueMs, String refutingNode, OperatorTimes kept, String store, int partition) {
         nextEffectMs = firstDueMs;
         task = String.valueOf(partition);
+        kept.declareTimers();
         inputs = findInputs.apply(refutingNode);
         limitTime();
         kept.keepAside(

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.watermark;
 
+import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.streams.engine.time.JoinLimit;
 import io.splashdam.streams.engine.time.TimerClock;
 import java.util.Arrays;
@@ -49,8 +50,11 @@ public final class OperatorTimes {
     /** The operators of one store whose times follow it to other tasks. A cogroup has one for each input. */
     private static final int MAX_MOVED_PER_STORE = 64;
 
+    private static final long FORMAT_OF_TIMERS = 5;
+
     private final Map<String, Time> times = new HashMap<>();
     private long[] checkedMs = {};
+    private boolean hasTimers;
     private volatile boolean hasTimes;
     private volatile long earliestMs = WatermarkInput.NONE;
 
@@ -73,6 +77,11 @@ public final class OperatorTimes {
     /** Keeps a time other than the stream time of an operator. It does not count for {@link #earliestMs}. */
     public void keepAside(String name, LongSupplier read, LongConsumer resume) {
         add(name, new Time(read, resume, false));
+    }
+
+    /** Lets each commit name the format of timers, so that an earlier version refuses the task instead of misreading its stores. */
+    public void declareTimers() {
+        hasTimers = true;
     }
 
     private void add(String name, Time time) {
@@ -123,6 +132,9 @@ public final class OperatorTimes {
                 entries.put(owner + each.getKey(), timeMs);
                 earliest = each.getValue().isCurrent() ? earlier(earliest, timeMs) : earliest;
             }
+        }
+        if (hasTimers) {
+            entries.put(FormatVersion.KEY, FORMAT_OF_TIMERS);
         }
         earliestMs = earliest;
     }

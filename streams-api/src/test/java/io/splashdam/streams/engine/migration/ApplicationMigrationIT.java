@@ -49,19 +49,7 @@ class ApplicationMigrationIT {
                         "enum", "\377Period:\"WEEK\""));
         assertThat(CompactedTopic.read(log, DEFINITIONS, 0))
                 .containsOnlyKeys("@format", "sums")
-                .containsEntry("@format", "5");
-    }
-
-    @Test
-    void theStoresOfFormat4StayAsTheyAre() {
-        append(DEFINITIONS, "@format", "4");
-        append(DEFINITIONS, "sums", "keys=declared types\nvalues=declared types\n");
-        append(CHANGELOG, "key", "\377ZoneId:{}");
-
-        new ApplicationMigration(log, "app").run();
-
-        assertThat(entries()).isEqualTo(Map.of("key", "\377ZoneId:{}"));
-        assertThat(CompactedTopic.read(log, DEFINITIONS, 0)).containsEntry("@format", "4");
+                .containsEntry("@format", "4");
     }
 
     @Test
