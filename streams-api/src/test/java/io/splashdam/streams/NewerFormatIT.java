@@ -139,7 +139,7 @@ class NewerFormatIT {
         }
 
         var commits = Embedded.on(rig.splashdam).unwrap(LogClient.class).latestCommits("app");
-        String metadata = commits.get(new TopicPartition("in", 0)).metadata();
+        String metadata = commits.values().iterator().next().metadata();
         assertThat(new String(Base64.getDecoder().decode(metadata), ISO_8859_1)).contains("@format\0\0\0\0\0\0\0\5");
     }
 
