@@ -48,7 +48,7 @@ final class IsoTimes {
 
     static void addTo(SimpleModule module) {
         add(module, Instant.class, InstantText::format, TimeText::instant);
-        add(module, LocalDate.class, LocalDate::toString, TimeText::localDate);
+        add(module, LocalDate.class, InstantText::format, TimeText::localDate);
         // These formatters also write the seconds if they are zero, which many readers require.
         add(module, LocalTime.class, DateTimeFormatter.ISO_LOCAL_TIME::format, TimeText::localTime);
         add(module, LocalDateTime.class, DateTimeFormatter.ISO_LOCAL_DATE_TIME::format, TimeText::localDateTime);

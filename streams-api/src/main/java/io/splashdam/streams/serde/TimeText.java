@@ -199,6 +199,10 @@ final class TimeText {
         if (formatter != null) {
             return formatter.parse(text, LocalDate::from);
         }
+        LocalDate usual = InstantText.parseUsualDate(text);
+        if (usual != null) {
+            return usual;
+        }
         LocalDateTime time = localDateTime(text);
         if (!time.toLocalTime().equals(LocalTime.MIDNIGHT)) {
             throw new Mismatch("has a time of day, which would be lost; declare a LocalDateTime");

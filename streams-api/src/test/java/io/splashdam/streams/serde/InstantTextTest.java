@@ -1,10 +1,12 @@
 package io.splashdam.streams.serde;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.streams.engine.values.InstantText;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Random;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,19 @@ class InstantTextTest {
             }
         }
         expectSame("");
+    }
+
+    @Test
+    void datesHaveTheSameResults() {
+        for (int round = 0; round < 5_000; round++) {
+            LocalDate date = LocalDate.ofEpochDay(random.nextLong(-800_000, 3_000_000));
+            assertThat(InstantText.format(date)).isEqualTo(date.toString());
+            assertThat(InstantText.parseUsualDate(date.toString()))
+                    .isEqualTo(date.toString().length() == 10 ? date : null);
+        }
+        assertThat(InstantText.parseUsualDate("2026-0x-01")).isNull();
+        assertThat(InstantText.parseUsualDate("2026/03/01")).isNull();
+        assertThatThrownBy(() -> InstantText.parseUsualDate("2100-02-29")).isInstanceOf(DateTimeException.class);
     }
 
     private void expectSame(String text) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InstantText {
     private static final String FORM = "0000-00-00T00:00:00.000000000Z";
+    private static final String DATE_FORM = "0000-00-00";
     private static final int POINT = FORM.indexOf('.');
     private static final long END_SECOND = LocalDate.of(10_000, 1, 1).toEpochDay() * 86_400;
 
@@ -36,6 +37,18 @@ public final class InstantText {
         int end = POINT + (nanos == 0 ? 0 : nanos % 1_000_000 == 0 ? 4 : nanos % 1_000 == 0 ? 7 : 10);
         text[end] = 'Z';
         return new String(text, 0, end + 1);
+    }
+
+    /** Has the result of {@link LocalDate#toString}. */
+    public static String format(LocalDate date) {
+        if (date.getYear() < 0 || date.getYear() >= 10_000) {
+            return date.toString();
+        }
+        char[] text = DATE_FORM.toCharArray();
+        put(date.getYear(), text, 4);
+        put(date.getMonthValue(), text, 7);
+        put(date.getDayOfMonth(), text, 10);
+        return new String(text);
     }
 
     private static void put(int number, char[] text, int end) {
@@ -78,6 +91,19 @@ public final class InstantText {
         }
         long days = LocalDate.of(100 * century + year, month, day).toEpochDay();
         return Instant.ofEpochSecond(days * 86_400 + hour * 3_600 + minute * 60 + second, nanos);
+    }
+
+    /** Returns null unless the text is a date such as {@code 2026-03-01}. Throws a {@code DateTimeException} if that day does not exist. */
+    public static @Nullable LocalDate parseUsualDate(String text) {
+        byte[] bytes = text.getBytes(ISO_8859_1);
+        if (bytes.length != DATE_FORM.length() || bytes[4] != '-' || bytes[7] != '-') {
+            return null;
+        }
+        int century = twoDigits(bytes, 0);
+        int year = twoDigits(bytes, 2);
+        int month = twoDigits(bytes, 5);
+        int day = twoDigits(bytes, 8);
+        return (century | year | month | day) < 0 ? null : LocalDate.of(100 * century + year, month, day);
     }
 
     private static boolean hasSeparators(byte[] text, int at, int end) {
