@@ -55,6 +55,9 @@ public final class ConnectedTasks {
     /** Null if the time of the tasks advances only with the timestamps of their records. */
     private @Nullable GroupClock clock;
 
+    /** Null unless other tasks merge the records of these with those of other tasks of this thread. */
+    private @Nullable Alignment alignment;
+
     /**
      * @param tasks upstream tasks first
      * @param isLocal returns true if a topic is replaced by in-memory partitions
@@ -107,6 +110,36 @@ public final class ConnectedTasks {
     @Nullable
     GroupClock clock() {
         return clock;
+    }
+
+    void setAlignment(Alignment withOthers) {
+        alignment = withOthers;
+    }
+
+    @Nullable
+    Alignment alignment() {
+        return alignment;
+    }
+
+    long latestMs() {
+        return latestMs;
+    }
+
+    boolean awaitsScan() {
+        return awaitsScan;
+    }
+
+    /** Returns true if the records that the tasks need next are in the log. */
+    boolean awaitsFetch() {
+        List<Lane> lanes = awaited();
+        return lanes.isEmpty()
+                ? isEmpty() && !isReadToEnd()
+                : lanes.stream().anyMatch(lane -> !lane.queue().isReadToEnd());
+    }
+
+    /** Returns true if all records that the log had at the last fetch have been read. */
+    boolean isReadToEnd() {
+        return queues.stream().allMatch(RecordQueue::isReadToEnd);
     }
 
     /** Returns true if the time of the tasks depends on what other tasks commit, also while no record waits. */

@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.time.Arrivals;
 import io.splashdam.streams.engine.time.GroupClock;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,10 +57,12 @@ public final class RecordDispatcher {
     private final CommittedTimes committedTimes;
     private final InputWaits waits;
     private final InputScanner scanner;
+    private final OrderPlan order;
     private final long maxWaitingBytes;
     private final Map<TopicPartition, RecordQueue> queues = new LinkedHashMap<>();
     private List<ConnectedTasks> groups = List.of();
     private List<Task> tasks = List.of();
+    private final List<Alignment> alignments = new ArrayList<>();
 
     /** The lanes for which records wait, by the first task that takes these records. As of the last {@link #prepareRead}. */
     private final Map<Task, List<Lane>> awaited = new HashMap<>();
@@ -84,6 +87,7 @@ public final class RecordDispatcher {
             InputContext context,
             BooleanSupplier areOutputsFull) {
         this.context = context;
+        this.order = plan.order();
         this.writerProgress = new WriterProgress(plan, logClient, context);
         this.scanner = new InputScanner(config, logClient, context);
         this.waits = new InputWaits(config, plan.order());
@@ -138,9 +142,33 @@ public final class RecordDispatcher {
                     return made;
                 })
                 .toList();
+        align(connected);
 
         scanner.setQueues(queues.values());
         splitQueues = queues.values().stream().filter(RecordQueue::isSplit).count();
+    }
+
+    /** Aligns the tasks of each sub-topology that writes positions. If waits are limited, a slow task must not delay the others. */
+    private void align(Collection<Map<Task, SubTopology>> connected) {
+        Set<Integer> writers = connected.stream()
+                .filter(group -> group.size() == 1)
+                .flatMap(group -> group.entrySet().stream())
+                .filter(task -> task.getValue().sinks().stream()
+                        .anyMatch(sink -> sink.topicExtractor() == null && order.hasPositions(sink.topic())))
+                .map(task -> task.getKey().id().subtopology())
+                .collect(Collectors.toSet());
+        Map<Integer, List<ConnectedTasks>> bySubTopology = groups.stream()
+                .filter(group -> group.tasks().size() == 1 && context.mayWait() && !context.limitsWaits())
+                .collect(Collectors.groupingBy(
+                        group -> group.tasks().iterator().next().id().subtopology()));
+        alignments.clear();
+        bySubTopology.forEach((subTopology, members) -> {
+            if (members.size() > 1 && writers.contains(subTopology)) {
+                Alignment alignment = new Alignment(members, context);
+                members.forEach(member -> member.setAlignment(alignment));
+                alignments.add(alignment);
+            }
+        });
     }
 
     private long maxSplitBytes() {
@@ -396,7 +424,12 @@ public final class RecordDispatcher {
     private boolean hasReadyGroup() {
         refresh();
         for (ConnectedTasks group : groups) {
-            if (group.isReady()) {
+            if (group.alignment() == null && group.isReady()) {
+                return true;
+            }
+        }
+        for (Alignment alignment : alignments) {
+            if (alignment.hasWork()) {
                 return true;
             }
         }

@@ -341,6 +341,11 @@ public final class RecordQueue {
         return !hasSkipped(lane) && (!order.writers().isEmpty() || context.isReadToEnd(partition(), isOrdered()));
     }
 
+    /** Returns true if the source has read all records that the partition had at the last fetch. */
+    boolean isReadToEnd() {
+        return context.isReadToEnd(partition(), false);
+    }
+
     /** Returns true if records of a lane have to be read again. */
     boolean hasSkipped(Lane lane) {
         return isSplit && lanes.isBehind(lane);

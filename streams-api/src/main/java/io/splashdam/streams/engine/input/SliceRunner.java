@@ -5,9 +5,11 @@ import io.splashdam.streams.engine.task.LocalPartitions;
 import io.splashdam.streams.engine.task.Task;
 import io.splashdam.streams.engine.time.GroupClock;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -36,6 +38,7 @@ final class SliceRunner {
     private int nextGroup;
 
     // The state of the current time slice.
+    private final Set<Alignment> exhausted = new HashSet<>();
     private boolean isSliceOver;
     private int exchangedRecords;
     private long exchangedNs;
@@ -75,20 +78,43 @@ final class SliceRunner {
         isSliceOver = false;
         exchangedRecords = 0;
         exchangedNs = 0;
+        exhausted.clear();
         for (int i = 0; i < groups.size() && !isSliceOver; i++) {
             nextGroup %= groups.size();
-            records += process(groups.get(nextGroup++), nowMs);
+            records += takeTurn(groups.get(nextGroup++), nowMs);
         }
         workerLimit.record(exchangedRecords, exchangedNs);
         return records;
     }
 
-    private int process(ConnectedTasks group, long nowMs) {
-        int records = 0;
+    /** Runs a group, or those that are behind it in event time. */
+    private int takeTurn(ConnectedTasks group, long nowMs) {
         group.refresh();
+        Alignment alignment = group.alignment();
+        if (alignment == null || !Alignment.governs(group)) {
+            // Steps can end within the turn, and the records behind them may be ahead.
+            return process(group, alignment != null && group.hasSteps() ? group.latestMs() : Long.MAX_VALUE, nowMs);
+        }
+        if (!exhausted.add(alignment)) {
+            return 0;
+        }
+        alignment.refresh();
+        int records = 0;
+        for (ConnectedTasks first = alignment.next(); first != null && !isSliceOver; first = alignment.next()) {
+            records += process(first, first.latestMs(), nowMs);
+            if (areStoresFull(first.tasks())) {
+                break;
+            }
+        }
+        return records;
+    }
+
+    /** @param untilMs no run of records begins once the logical time has passed this one */
+    private int process(ConnectedTasks group, long untilMs, long nowMs) {
+        int records = 0;
         // Full stores do not end the time slice, so that one commit makes room in the stores of several tasks.
         boolean isFull = false;
-        while (!isSliceOver && !isFull && group.isReady()) {
+        while (!isSliceOver && !isFull && group.isReady() && (group.hasSteps() || group.latestMs() <= untilMs)) {
             if (group.hasSteps()) {
                 runStep(group);
             } else {

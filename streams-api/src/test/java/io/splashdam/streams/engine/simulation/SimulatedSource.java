@@ -28,6 +28,7 @@ final class SimulatedSource implements RecordSource {
     private final int maxBatchEntries;
     private final int salt;
     private Set<TopicPartition> paused = Set.of();
+    private Set<TopicPartition> offline = Set.of();
     private long maxBatchBytes;
 
     private static final class Input {
@@ -53,6 +54,10 @@ final class SimulatedSource implements RecordSource {
     public void assign(TopicPartition partition, long offset) {
         inputs.put(partition, new Input());
         seek(partition, offset);
+    }
+
+    void setOffline(TopicPartition partition) {
+        offline = Set.of(partition);
     }
 
     void unassign(Collection<TopicPartition> partitions) {
@@ -100,7 +105,7 @@ final class SimulatedSource implements RecordSource {
 
     private void fetch(TopicPartition partition, Input input) {
         boolean isSlow = Math.floorMod(partition.hashCode() ^ salt, 7) == 0;
-        if (!paused.contains(partition) && random.nextInt(isSlow ? 10 : 2) == 0) {
+        if (!paused.contains(partition) && !offline.contains(partition) && random.nextInt(isSlow ? 10 : 2) == 0) {
             input.knownEnd = log.endOffset(partition);
             long nextOffset = Math.min(input.knownEnd, input.offset + 1 + random.nextInt(maxBatchEntries));
             if (nextOffset > input.offset) {
