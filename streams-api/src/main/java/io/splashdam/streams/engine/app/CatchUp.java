@@ -36,6 +36,7 @@ import java.util.function.Function;
 /** Waits until an instance has processed the records that its source topics contain. Thread-safe. */
 public record CatchUp(Lifecycle app) {
     private static final long CHECK_MS = 20;
+    private static final long MAX_CHECK_MS = 250;
     private static final Duration MIN_REPLAY_WAIT = Duration.ofSeconds(5);
 
     /** Each check fetches all offsets of the group. */
@@ -50,7 +51,10 @@ public record CatchUp(Lifecycle app) {
         END_KEEPING_WINDOWS,
 
         /** Windows are closed next, so the found writers have to catch up too. */
-        END
+        END,
+
+        /** Like {@link #END}, between the steps of an instance that has all tasks and has read its input. Its plan is therefore current. */
+        END_AFTER_STEP
     }
 
     /** Implements {@link KafkaStreams#awaitCaughtUp}. */
@@ -63,17 +67,24 @@ public record CatchUp(Lifecycle app) {
         if (!awaitPlanned(deadlineNs)) {
             return false;
         }
-        ProcessorTopology resolved = app.started().checkTopics();
-        while ((goal != Goal.END || awaitFoundWriters(deadlineNs)) && await(resolved, goal, deadlineNs)) {
+        boolean closesWindows = goal == Goal.END || goal == Goal.END_AFTER_STEP;
+        ProcessorTopology resolved = topology(goal);
+        while ((!closesWindows || awaitFoundWriters(deadlineNs)) && await(resolved, goal, deadlineNs)) {
             // Any instance may have inserted an exchange meanwhile.
-            ProcessorTopology later =
-                    resolved.storeNames().isEmpty() ? resolved : app.started().checkTopics();
+            ProcessorTopology later = resolved.storeNames().isEmpty() ? resolved : topology(goal);
             if (later.repartitions().size() == resolved.repartitions().size()) {
                 return true;
             }
             resolved = later;
         }
         return false;
+    }
+
+    /** A check of the topics takes dozens of requests, and an end can have a step for each task. */
+    private ProcessorTopology topology(Goal goal) {
+        return goal == Goal.END_AFTER_STEP
+                ? app.started().topology()
+                : app.started().checkTopics();
     }
 
     private boolean await(ProcessorTopology resolved, Goal goal, long deadlineNs) throws InterruptedException {
@@ -248,9 +259,11 @@ public record CatchUp(Lifecycle app) {
                                 .anyMatch(time -> time.heldMs() != HeldTimes.NOTHING && time.passedMs() < 0));
     }
 
-    /** Most waits end with the next commit, so the first checks follow each other closely. */
-    private static long pauseMs(long startNs) {
-        return Math.min(CHECK_MS, 1 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) / 4);
+    /** Most waits end with the next commit, so the first checks follow each other closely. In a backlog, they would only load the brokers. */
+    private long pauseMs(long startNs) {
+        long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        long ofBacklogMs = app.context().logClient().hasGroups() ? Math.min(MAX_CHECK_MS, waitedMs / 16) : 0;
+        return Math.max(ofBacklogMs, Math.min(CHECK_MS, 1 + waitedMs / 4));
     }
 
     private boolean awaitPlanned(long deadlineNs) throws InterruptedException {

@@ -153,7 +153,7 @@ public final class EndOfInput {
     }
 
     private boolean runAlone() throws InterruptedException, TimeoutException {
-        hasReadInput = hasReadInput || catchUp();
+        hasReadInput = hasReadInput || catchUp(CatchUp.Goal.END);
         if (!hasReadInput) {
             return false;
         }
@@ -164,7 +164,7 @@ public final class EndOfInput {
             } else if (futures.isEmpty()) {
                 request(engine -> engine.inputEnd().endInput(step.tasks(), step.node()));
             }
-            if ((awaitThreads() || step.isAwaited()) && !catchUp()) {
+            if ((awaitThreads() || step.isAwaited()) && !catchUp(CatchUp.Goal.END_AFTER_STEP)) {
                 return false;
             }
             futures.clear();
@@ -183,7 +183,7 @@ public final class EndOfInput {
     private boolean runInGroup(GroupLayout group) throws InterruptedException, TimeoutException {
         awaitThreads();
         open = catchingUp.isPending() ? open : firstOpenStep(group);
-        while (catchUp()) {
+        while (catchUp(CatchUp.Goal.END)) {
             Optional<Step> caughtUpFor = open.map(OpenStep::step);
             open = firstOpenStep(group);
             if (open.map(OpenStep::step).equals(caughtUpFor)) {
@@ -284,8 +284,8 @@ public final class EndOfInput {
         return result;
     }
 
-    private boolean catchUp() throws InterruptedException {
-        return catchingUp.await(app, Duration.ofNanos(leftNs()), CatchUp.Goal.END);
+    private boolean catchUp(CatchUp.Goal goal) throws InterruptedException {
+        return catchingUp.await(app, Duration.ofNanos(leftNs()), goal);
     }
 
     private long leftNs() {
