@@ -125,6 +125,12 @@ final class Lines {
         return all;
     }
 
+    long valueBytes(String topic) {
+        long[] bytes = {0};
+        each(topic, record -> bytes[0] += record.valueBytes());
+        return bytes[0];
+    }
+
     private void each(String topic, Consumer<RecordView> action) {
         BatchView view = new BatchView();
         RecordCursor cursor = new RecordCursor();

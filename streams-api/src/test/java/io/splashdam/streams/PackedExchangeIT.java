@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rows and watermarks pass repartition topics in blocks. */
 class PackedExchangeIT {
@@ -84,6 +85,28 @@ class PackedExchangeIT {
                 9000));
         assertThat(received).isEqualTo(rows);
         assertThat(rig.lines.records("app-rows-repartition")).isLessThan(rows.size() / 10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void blocksAreCompressedUnlessTheUserChoosesTheCompression(boolean hasChosen) throws Exception {
+        List<String> rows = IntStream.range(0, 1_000)
+                .mapToObj(i -> i + " is followed by the same long text as all other numbers")
+                .toList();
+        rig.lines.write("in", 0, "go");
+        Object[] settings = hasChosen ? new Object[] {"producer.compression.type", "none"} : new Object[0];
+        catchUp(rig.start(
+                Mode.MEMBER,
+                builder -> builder.stream("in")
+                        .flatMapValues(go -> rows)
+                        .selectKey((key, row) -> "k")
+                        .repartition(Repartitioned.as("rows"))
+                        .to("out"),
+                settings));
+
+        assertThat(rig.lines.values("out")).isEqualTo(rows);
+        assertThat(rig.lines.valueBytes("app-rows-repartition"))
+                .isBetween(hasChosen ? 55_000L : 1L, hasChosen ? 100_000L : 20_000L);
     }
 
     private static String text(Random random) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * repartition topic (docs/internals/order.md#exchanges). The broker does not look into blocks; applications and tools do.
  *
  * <pre>
- *   block  "splashdam-rows" kind:1 ( row* | writer ( timed-position row )* )
+ *   block  "splashdam-rows" kind:1 writer? ( rows | length lz4-frame )      a bit of the kind marks a frame of rows
+ *   rows   ( timed-position? row )*      the kind says whether there are a writer and timed positions
  *   timed-position  length bytes      the position and the time of the row, which only applications read
  *   row    timestamp-delta  length key  length value  count ( length name  length value )*
  * </pre>
@@ -24,6 +26,14 @@ public final class RowBlock {
     /** The most rows of a block. */
     public static final int MAX_ROWS = 1000;
 
+    /** The most bytes that the rows of a compressed block take after decompression. */
+    private static final int MAX_COMPRESSED_ROWS_BYTES = 64 << 10;
+
+    /** Smaller blocks are those of a writer without a backlog, for which latency counts. */
+    private static final int MIN_COMPRESSED_ROWS_BYTES = 1 << 10;
+
+    private static final int COMPRESSED_BIT = 0x20;
+
     /** Limits the memory of copied rows. An empty header takes 40 times as much as it takes in a block. */
     private static final int MAX_COPIED_HEADERS = 100 * MAX_ROWS;
 
@@ -31,10 +41,14 @@ public final class RowBlock {
     private static final Kind[] KINDS = Kind.values();
 
     private final VarintReader reader = new VarintReader();
-    private final byte[] bytes;
-    private final int end;
     private final Kind kind;
     private final long writer;
+    private byte[] bytes;
+    private int end;
+
+    /** True until the first row of a compressed block is read. */
+    private boolean isCompressed;
+
     private int timedPositionAt;
     private int rows;
     private int freeHeaders = Integer.MAX_VALUE;
@@ -75,7 +89,8 @@ public final class RowBlock {
         }
     }
 
-    private RowBlock(byte[] bytes, int at, int end, Kind kind) {
+    private RowBlock(byte[] bytes, int at, int end, Kind kind, boolean isCompressed) {
+        this.isCompressed = isCompressed;
         this.bytes = bytes;
         this.end = end;
         this.kind = kind;
@@ -88,13 +103,63 @@ public final class RowBlock {
         if (length <= NAME.length || !Arrays.equals(value, at, at + NAME.length, NAME, 0, NAME.length)) {
             return null;
         }
+        byte id = value[at + NAME.length];
         for (Kind kind : KINDS) {
-            if (kind.id == value[at + NAME.length]) {
-                return new RowBlock(value, at + NAME.length + 1, at + length, kind);
+            if (kind.id == (id & ~COMPRESSED_BIT)) {
+                return new RowBlock(value, at + NAME.length + 1, at + length, kind, id != kind.id);
             }
         }
-        throw new MalformedBatchException("A block of rows has the unknown kind " + value[at + NAME.length]
-                + "; use the version of Splashdam that has written it");
+        throw new MalformedBatchException(
+                "A block of rows has the unknown kind " + id + "; use the version of Splashdam that has written it");
+    }
+
+    /**
+     * Returns a block with the same rows in compressed form, or null if that is not worth it.
+     *
+     * @param block begins with a block that is not compressed
+     */
+    public static byte @Nullable [] compress(byte[] block, int length) {
+        int rowsAt = Objects.requireNonNull(of(block, 0, length)).reader.position();
+        int rowsBytes = length - rowsAt;
+        if (rowsBytes < MIN_COMPRESSED_ROWS_BYTES || rowsBytes > MAX_COMPRESSED_ROWS_BYTES) {
+            return null;
+        }
+        BoundedBytes into = new BoundedBytes(2 * MAX_COMPRESSED_ROWS_BYTES);
+        into.write(block, 0, rowsAt);
+        into.array()[NAME.length] |= COMPRESSED_BIT;
+        int rest = Varints.zigZag(rowsBytes);
+        for (; rest > 0x7F; rest >>>= 7) {
+            into.write(rest | 0x80);
+        }
+        into.write(rest);
+        Compression.LZ4.compress(block, rowsAt, rowsBytes, into);
+        return into.size() > length - length / 8 ? null : Arrays.copyOf(into.array(), into.size());
+    }
+
+    private void decompress() {
+        int rowsBytes = reader.readLength();
+        if (rowsBytes > MAX_COMPRESSED_ROWS_BYTES) {
+            throw new MalformedBatchException("Expected at most " + MAX_COMPRESSED_ROWS_BYTES
+                    + " bytes in a compressed block, but found " + rowsBytes);
+        }
+        BoundedBytes into = new BoundedBytes(rowsBytes);
+        Compression.LZ4.decompress(bytes, reader.position(), end - reader.position(), into);
+        if (into.size() != rowsBytes) {
+            throw new MalformedBatchException(
+                    "Expected " + rowsBytes + " bytes in a compressed block, but found " + into.size());
+        }
+        isCompressed = false;
+        bytes = into.array();
+        end = rowsBytes;
+        reader.move(ByteBuffer.wrap(bytes), 0, end);
+    }
+
+    /** Returns the array of the block, to which the positions of keys and values refer. A compressed block has an array of its own. */
+    public byte[] bytes() {
+        if (isCompressed) {
+            decompress();
+        }
+        return bytes;
     }
 
     /** A copy of a row. */
@@ -137,6 +202,9 @@ public final class RowBlock {
 
     /** Moves to the next row. Returns false if there is none. */
     public boolean nextRow() {
+        if (isCompressed) {
+            decompress();
+        }
         if (reader.position() == end) {
             return false;
         }

@@ -154,6 +154,9 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
                 ? reception.transaction(applicationId, "source-" + name)
                 : logClient.transaction(applicationId, "source-" + name);
         transaction = opened;
+        if (reception == null) {
+            opened.preferCompression(topic);
+        }
         opened.open();
         // Read the offsets after the transaction is open: from then on, no other instance can change them.
         Map<String, String> committed = offsets.read(this::shouldRun, clock.millis());

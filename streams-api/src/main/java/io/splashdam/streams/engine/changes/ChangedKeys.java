@@ -95,7 +95,7 @@ final class ChangedKeys {
             public void acceptWithoutKey(byte[] value, int valueAt, int valueLength) {
                 RowBlock block = RowBlock.of(value, valueAt, valueLength);
                 while (block != null && block.nextRow()) {
-                    check(value, block.keyAt(), block.keyLength());
+                    check(block.bytes(), block.keyAt(), block.keyLength());
                 }
             }
 

@@ -47,12 +47,12 @@ record UnreadRows(Map<Integer, InputRows> commits, RowReceiver next) implements 
                     .<Header>map(each -> new RecordHeader(each.key(), each.value()))
                     .toList();
             if (block.kind().hasPositions()) {
-                timedPosition.read(ByteBuffer.wrap(value.bytes()).position(block.timedPositionAt()));
+                timedPosition.read(ByteBuffer.wrap(block.bytes()).position(block.timedPositionAt()));
                 headers = PositionHeader.add(headers, block.writer(), timedPosition, new ByteSink(64));
             }
             if (Origin.offsetOfRow(offset, index) >= firstRow) {
-                row.key().wrapBytes(value.bytes(), block.keyAt(), block.keyLength());
-                row.value().wrapBytes(value.bytes(), block.valueAt(), block.valueLength());
+                row.key().wrapBytes(block.bytes(), block.keyAt(), block.keyLength());
+                row.value().wrapBytes(block.bytes(), block.valueAt(), block.valueLength());
                 next.accept(partition, offset, row.reuse(block.timestampMs(), headers, null));
             }
         }

@@ -26,10 +26,12 @@ final class PackedTopic implements Outputs.TopicOutput {
     private final int maxRowBytes;
 
     private final int maxBlockBytes;
+    private final boolean compresses;
 
     PackedTopic(Outputs.TopicOutput topic, Supplier<BlockBuilder> factory) {
         this.topic = topic;
         this.factory = factory;
+        this.compresses = topic.wantsCompressedBlocks();
         this.empty = factory.get();
         this.blocks = new BlockBuilder[topic.partitionCount()];
 
@@ -116,7 +118,11 @@ final class PackedTopic implements Outputs.TopicOutput {
     private void send(int partition) {
         BlockBuilder block = blocks[partition];
         if (block != null && block.rows() > 0) {
-            topic.append(partition, record(block.bytes().array(), block.bytes().size()));
+            ByteSink plain = block.bytes();
+            byte[] compressed = compresses ? RowBlock.compress(plain.array(), plain.size()) : null;
+            topic.append(
+                    partition,
+                    compressed == null ? record(plain.array(), plain.size()) : record(compressed, compressed.length));
             block.clear();
         }
     }

@@ -121,8 +121,8 @@ final class PackedInput implements Lane.Slice {
             throw new StartFailure(rows.partition() + " has rows without values at offset " + rows.baseOffset()
                     + ", but the topology now reads values; let the earlier topology process them first");
         } else {
-            into.borrow(records.values().bytes());
-            timedPositions = ByteBuffer.wrap(records.values().bytes());
+            into.borrow(block.bytes());
+            timedPositions = ByteBuffer.wrap(block.bytes());
             decodedTimedPositions = 0;
             while (block.nextRow()) {
                 addTimedPosition(block, into.count());

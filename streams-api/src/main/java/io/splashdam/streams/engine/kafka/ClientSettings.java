@@ -289,6 +289,11 @@ record ClientSettings(
         return !"none".equals(given("producer.").getOrDefault(ProducerConfig.COMPRESSION_TYPE_CONFIG, "none"));
     }
 
+    /** Returns true if the user has chosen how the producer compresses, which may be not at all. */
+    boolean hasCompressionType() {
+        return given("producer.").containsKey(ProducerConfig.COMPRESSION_TYPE_CONFIG);
+    }
+
     /** Returns the producer's {@code max.request.size}. */
     int maxRequestBytes() {
         return int32(number(given("producer."), ProducerConfig.MAX_REQUEST_SIZE_CONFIG, DEFAULT_MAX_REQUEST_BYTES));
@@ -299,6 +304,14 @@ record ClientSettings(
         all.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, transactionalId);
         all.put(ProducerConfig.ACKS_CONFIG, "all");
         all.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+        return all;
+    }
+
+    /** Returns the settings of a producer that uses gzip, the only codec that all clients read without a further package (ADR 264). */
+    Map<String, Object> compressingProducer(String transactionalId) {
+        Map<String, Object> all = producer(transactionalId);
+        all.putIfAbsent(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip");
+        all.putIfAbsent("compression.gzip.level", 1);
         return all;
     }
 

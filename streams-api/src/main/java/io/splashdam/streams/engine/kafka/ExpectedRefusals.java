@@ -24,6 +24,10 @@ final class ExpectedRefusals {
     /** The producer estimates a record at up to so many bytes above its size. */
     private static final int ESTIMATE_BYTES = 17;
 
+    // These bound what gzip adds to bytes that it cannot compress.
+    private static final int GZIP_FRAME_BYTES = 32;
+    private static final int BYTES_PER_GZIP_BYTE = 2_048;
+
     private final KafkaCluster cluster;
     private final ClientSettings settings;
     private final String topic;
@@ -58,7 +62,8 @@ final class ExpectedRefusals {
      * until it expires, because it never splits one below its estimate of the largest record.
      */
     boolean needsOwnBatch(Row serialized) {
-        return TopicLimits.batchBytes(serialized) + ESTIMATE_BYTES > maxBatchBytes;
+        long bytes = TopicLimits.batchBytes(serialized);
+        return bytes + ESTIMATE_BYTES + GZIP_FRAME_BYTES + bytes / BYTES_PER_GZIP_BYTE > maxBatchBytes;
     }
 
     private @Nullable KafkaException check(Row serialized) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -22,8 +23,8 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one partition of a changelog to restore a store. It reads committed records up to the last stable offset. Owned
- * by a stream thread.
+ * Reads one partition of a changelog to restore a store. It reads committed records up to the last stable offset. Its
+ * consumer is created at the first read, because many changelogs are empty or have been applied. Owned by a stream thread.
  */
 final class KafkaChangelog implements ChangelogReader {
     private static final Duration POLL = Duration.ofMillis(500);
@@ -38,14 +39,22 @@ final class KafkaChangelog implements ChangelogReader {
     private final ClientSettings settings;
     private final InstantSource clock;
     private final TopicPartition partition;
-    private final Consumer<Object, Object> consumer;
+    private final SharedAdminClient admin;
+    private final boolean isSample;
+    private @Nullable Consumer<Object, Object> opened;
     private long beginningOffset;
     private long endOffset;
     private final long deleteRetentionMs;
     private final boolean deletesOldRecords;
 
     KafkaChangelog(
-            ClientSettings settings, String topic, int number, Config config, InstantSource clock, boolean isSample) {
+            ClientSettings settings,
+            SharedAdminClient admin,
+            String topic,
+            int number,
+            Config config,
+            InstantSource clock,
+            boolean isSample) {
         String deleteRetention = value(config, TopicConfig.DELETE_RETENTION_MS_CONFIG);
         String cleanup = value(config, TopicConfig.CLEANUP_POLICY_CONFIG);
         this.deleteRetentionMs = deleteRetention == null ? Long.MAX_VALUE : Long.parseLong(deleteRetention);
@@ -53,6 +62,27 @@ final class KafkaChangelog implements ChangelogReader {
         this.settings = settings;
         this.clock = clock;
         this.partition = new TopicPartition(topic, number);
+        this.admin = admin;
+        this.isSample = isSample;
+        refresh();
+        if (!settings.clients().isDefault()) {
+            // As in Kafka Streams, the application's supplier is asked even if there is nothing to restore.
+            consumer();
+        }
+    }
+
+    private Consumer<Object, Object> consumer() {
+        Consumer<Object, Object> consumer = opened;
+        if (consumer == null) {
+            consumer = settings.clients().consumer(ConsumerRole.RESTORE, consumerSettings());
+            opened = consumer;
+            consumer.assign(Set.of(partition));
+            consumer.seek(partition, beginningOffset);
+        }
+        return consumer;
+    }
+
+    private Map<String, Object> consumerSettings() {
         Map<String, Object> ofConsumer =
                 new HashMap<>(settings.consumer(ConsumerRole.RESTORE, IsolationLevel.READ_COMMITTED));
         if (isSample) {
@@ -61,18 +91,10 @@ final class KafkaChangelog implements ChangelogReader {
             ofConsumer.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 1);
             ofConsumer.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, SAMPLE_FETCH_BYTES);
         }
-        if (topic.equals(ApplicationsTopic.NAME)) {
+        if (partition.topic().equals(ApplicationsTopic.NAME)) {
             ofConsumer.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MAX_POLLED_ANNOUNCEMENTS);
         }
-        this.consumer = settings.clients().consumer(ConsumerRole.RESTORE, ofConsumer);
-        try {
-            consumer.assign(Set.of(partition));
-            refreshOffsets();
-            consumer.seek(partition, beginningOffset);
-        } catch (KafkaException e) {
-            close();
-            throw KafkaFailure.of(settings, "reading changelog " + partition, e);
-        }
+        return ofConsumer;
     }
 
     private static @Nullable String value(Config config, String name) {
@@ -80,19 +102,18 @@ final class KafkaChangelog implements ChangelogReader {
         return entry == null ? null : entry.value();
     }
 
-    private void refreshOffsets() {
-        beginningOffset = KafkaOffsets.of(partition, consumer.beginningOffsets(Set.of(partition)));
-        endOffset = KafkaOffsets.of(partition, consumer.endOffsets(Set.of(partition)));
-    }
-
     @Override
     public boolean refresh() {
-        try {
-            refreshOffsets();
-            return true;
-        } catch (KafkaException e) {
-            throw KafkaFailure.of(settings, "reading changelog " + partition, e);
-        }
+        beginningOffset = offset(OffsetSpec.earliest());
+        endOffset = offset(OffsetSpec.latest());
+        return true;
+    }
+
+    private long offset(OffsetSpec spec) {
+        return admin.offsets(Set.of(KafkaOffsets.fromKafka(partition)), spec, IsolationLevel.READ_COMMITTED)
+                .values()
+                .iterator()
+                .next();
     }
 
     @Override
@@ -123,6 +144,7 @@ final class KafkaChangelog implements ChangelogReader {
     @Override
     public long read(long fromOffset, long toOffset, RecordReceiver sink) {
         try {
+            Consumer<Object, Object> consumer = consumer();
             if (consumer.position(partition) != fromOffset) {
                 consumer.seek(partition, fromOffset);
             }
@@ -178,6 +200,8 @@ final class KafkaChangelog implements ChangelogReader {
 
     @Override
     public void close() {
-        ClientVersion.close(consumer, CLOSE_TIMEOUT);
+        if (opened != null) {
+            ClientVersion.close(opened, CLOSE_TIMEOUT);
+        }
     }
 }

@@ -60,6 +60,7 @@ public final class KafkaCluster implements LogClient {
     private final KafkaTopics topics;
     private final ExpiredRecords expiredRecords;
     private final Set<String> slowTransactionalIds = ConcurrentHashMap.newKeySet();
+    private final Set<String> uncompressedTransactionalIds = ConcurrentHashMap.newKeySet();
 
     /** The node of the cluster in whose process the application runs, or null if it runs elsewhere. */
     private final @Nullable HostBroker host;
@@ -264,6 +265,11 @@ public final class KafkaCluster implements LogClient {
         return slowTransactionalIds;
     }
 
+    /** Returns the modifiable ids of the transactions whose default compression has made a record too large. */
+    Set<String> uncompressedTransactionalIds() {
+        return uncompressedTransactionalIds;
+    }
+
     @Override
     public ExchangeMode defaultExchange() {
         return Profile.isKafkaStreams() ? ExchangeMode.TOPIC : ExchangeMode.PACKED;
@@ -328,12 +334,13 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public ChangelogReader changelog(String topic, int partition) {
-        return new KafkaChangelog(settings, topic, partition, config(topic), InstantSource.system(), false);
+        return new KafkaChangelog(settings, admin, topic, partition, config(topic), InstantSource.system(), false);
     }
 
     @Override
     public ChangelogReader sample(String topic, int partition) {
-        return new KafkaChangelog(settings, topic, partition, new Config(List.of()), InstantSource.system(), true);
+        return new KafkaChangelog(
+                settings, admin, topic, partition, new Config(List.of()), InstantSource.system(), true);
     }
 
     /** Returns the settings of a topic, or none if the application is not allowed to read them. */

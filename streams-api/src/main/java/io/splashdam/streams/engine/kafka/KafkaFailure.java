@@ -11,6 +11,7 @@ import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TransactionAbortableException;
@@ -71,6 +72,10 @@ final class KafkaFailure {
             }
         }
         return of(settings, "writing", failure);
+    }
+
+    static boolean isTooLarge(@Nullable Throwable failure) {
+        return failure instanceof RecordTooLargeException || (failure != null && isTooLarge(failure.getCause()));
     }
 
     /** A transactional id expires after a quiet week. In the response to offsets, the producer passes on only the error's text. */

@@ -24,16 +24,6 @@ final class KafkaOffsets {
         return new TopicPartition(partition.topic(), partition.partition());
     }
 
-    /** Returns the offset of a partition from the response of a client. */
-    static long of(
-            org.apache.kafka.common.TopicPartition partition, Map<org.apache.kafka.common.TopicPartition, Long> all) {
-        Long offset = all.get(partition);
-        if (offset == null) {
-            throw new IllegalStateException("Expected an offset of " + partition + ", but found " + all);
-        }
-        return offset;
-    }
-
     static Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> of(
             Map<TopicPartition, Long> offsets, Map<TopicPartition, String> metadata) {
         Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> all = new HashMap<>();

@@ -16,9 +16,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +58,6 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     private final String applicationId;
     private final String transactionalId;
     private final Owner owner;
-    private final Supplier<Producer<byte[], byte[]>> producerFactory;
     private final Supplier<ConsumerGroupMetadata> member;
     private final SentRecords sent;
     private final long timeoutMs;
@@ -65,6 +66,11 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     private final boolean isHoldingUntilCommit;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
     private final Map<TopicPartition, String> metadata = new HashMap<>();
+    private Supplier<Producer<byte[], byte[]>> producerFactory;
+
+    /** True if the producer compresses although the user has not chosen that. */
+    private boolean compressesByDefault;
+
     private @Nullable Producer<byte[], byte[]> producer;
     private @Nullable Commit pending;
     private boolean hasBegun;
@@ -127,6 +133,18 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
         this.settings = settings;
         this.applicationId = applicationId;
         this.transactionalId = transactionalId;
+    }
+
+    /** A broker would convert the batches for a topic that has a {@code compression.type} of its own. */
+    @Override
+    public void preferCompression(String topic) {
+        ConfigEntry ofTopic = cluster.configIfAllowed(topic).get(TopicConfig.COMPRESSION_TYPE_CONFIG);
+        if (!settings.hasCompressionType()
+                && (ofTopic == null || "producer".equals(ofTopic.value()))
+                && !cluster.uncompressedTransactionalIds().contains(transactionalId)) {
+            compressesByDefault = true;
+            producerFactory = () -> settings.clients().producer(settings.compressingProducer(transactionalId));
+        }
     }
 
     /** Creates the producer and ends an open transaction of an earlier producer with the same transactional id. */
@@ -198,6 +216,14 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     public RuntimeException convert(Exception failure) {
         if (!isCommitting) {
             holdIfTimedOut();
+        }
+        if (compressesByDefault && KafkaFailure.isTooLarge(failure)) {
+            // Compression adds a few bytes to a record that is compressed already.
+            cluster.uncompressedTransactionalIds().add(transactionalId);
+            return new CommitFailure(
+                    "a record is too large in compressed form, so " + transactionalId
+                            + " continues without compression",
+                    failure);
         }
         if (owner != Owner.STANDALONE) {
             return KafkaFailure.ofMember(settings, transactionalId, failure);

@@ -235,6 +235,8 @@ final class SentRecords {
         refusedTimestamp = null;
         refusals.clear();
         topics.values().forEach(topic -> {
+            topic.partitions = 0;
+            topic.hasRecords = false;
             for (PartitionEnd end : topic.ends) {
                 end.next = NONE;
             }
@@ -270,16 +272,23 @@ final class SentRecords {
         private PartitionEnd[] ends = {};
         private @Nullable ExpectedRefusals expected;
 
+        // Both are reset after each commit.
+        private int partitions;
+        private boolean hasRecords;
+
         Topic(String name) {
             this.name = name;
             this.ofAnyPartition = new PartitionEnd(name);
         }
 
-        /** Returns what the producer knows, which looks for new partitions every {@code metadata.max.age.ms}. */
+        /** Returns what the producer knows, which looks for new partitions every {@code metadata.max.age.ms}. It is asked once for each commit. */
         @Override
         public int partitionCount() {
             try {
-                return sender.producer().partitionsFor(name).size();
+                if (partitions == 0 || !hasRecords) {
+                    partitions = sender.producer().partitionsFor(name).size();
+                }
+                return partitions;
             } catch (KafkaException e) {
                 throw sender.convert(e);
             }
@@ -322,6 +331,7 @@ final class SentRecords {
         }
 
         private ProducerRecord<byte[], byte[]> record(int partition, Row row) {
+            hasRecords = true;
             List<Header> headers = row.headers();
             Integer chosen = partition == ANY_PARTITION ? null : partition;
             return new ProducerRecord<>(
@@ -331,6 +341,11 @@ final class SentRecords {
                     row.key().copyOfBytes(),
                     row.value().copyOfBytes(),
                     headers.isEmpty() ? null : headers);
+        }
+
+        @Override
+        public boolean wantsCompressedBlocks() {
+            return !settings.hasCompressionType();
         }
 
         @Override

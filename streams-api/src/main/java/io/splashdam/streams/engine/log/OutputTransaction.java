@@ -22,6 +22,9 @@ public interface OutputTransaction extends Outputs, AutoCloseable {
      */
     default void open() {}
 
+    /** Announces, before {@link #open}, that nearly all records go to one topic, and may be compressed in a form that every client reads. */
+    default void preferCompression(String topic) {}
+
     /** Sets the offsets from which the application's group continues after this commit. */
     void offsets(Map<TopicPartition, Long> nextOffsets);
 

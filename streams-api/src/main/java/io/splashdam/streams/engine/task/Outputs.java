@@ -36,5 +36,10 @@ public interface Outputs {
     }
 
     /** Writes records to one topic. They are copied, and written with the next commit. */
-    interface TopicOutput extends SinkTarget {}
+    interface TopicOutput extends SinkTarget {
+        /** Returns true if records pass a network as they are, so that the blocks of an exchange should be compressed. */
+        default boolean wantsCompressedBlocks() {
+            return false;
+        }
+    }
 }
