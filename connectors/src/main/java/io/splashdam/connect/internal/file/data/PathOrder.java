@@ -1,8 +1,10 @@
 package io.splashdam.connect.internal.file.data;
 
+import java.util.function.IntPredicate;
+
 /**
- * Orders paths as text, but their numbers by value: {@code month=9} precedes {@code month=10}, and {@code v9} precedes
- * {@code v10}. A word in which a letter follows a digit is text, so that ids such as {@code 01HZ9A} keep their order. Pure.
+ * Orders paths as text, but the first number of each word by value: {@code month=9} precedes {@code month=10}, and {@code v9b}
+ * precedes {@code v10}. A number that begins with 0 is padded, so it stays text, and ids such as {@code 01HZ9A} keep their order. Pure.
  */
 final class PathOrder {
     private PathOrder() {}
@@ -13,41 +15,36 @@ final class PathOrder {
         for (; at < first.length() && at < second.length() && first.charAt(at) == second.charAt(at); at++) {
             wordStart = isLetter(first.charAt(at)) || isDigit(first.charAt(at)) ? wordStart : at + 1;
         }
-        int order = sortable(first, wordStart).compareTo(sortable(second, wordStart));
-        return order != 0 ? order : first.compareTo(second);
+        return sortable(first, wordStart).compareTo(sortable(second, wordStart));
     }
 
     static String greater(String first, String second) {
         return compare(first, second) < 0 ? second : first;
     }
 
-    /** Returns a word with the character that ends it. Its number gets its length in the place of leading zeros. */
+    /** Returns a word with the character that ends it. Its first number is preceded by its length, unless it begins with 0. */
     private static String sortable(String path, int from) {
-        int number = from;
-        while (number < path.length() && isLetter(path.charAt(number))) {
-            number++;
-        }
-        int end = number;
-        boolean isText = false;
-        for (; end < path.length() && (isLetter(path.charAt(end)) || isDigit(path.charAt(end))); end++) {
-            isText |= isLetter(path.charAt(end));
-        }
-        int next = Math.min(end + 1, path.length());
-        if (isText || number == end) {
-            return path.substring(from, next);
-        }
-        int significant = number;
-        while (significant < end && path.charAt(significant) == '0') {
-            significant++;
-        }
-        return path.substring(from, number) + '0' + (char) (end - significant) + path.substring(significant, next);
+        int number = skip(path, from, PathOrder::isLetter);
+        int digits = skip(path, number, PathOrder::isDigit) - number;
+        int next = Math.min(skip(path, number, c -> isLetter(c) || isDigit(c)) + 1, path.length());
+        return digits == 0 || path.charAt(number) == '0'
+                ? path.substring(from, next)
+                : path.substring(from, number) + '1' + (char) digits + path.substring(number, next);
     }
 
-    private static boolean isLetter(char c) {
+    private static int skip(String path, int from, IntPredicate isSkipped) {
+        int at = from;
+        while (at < path.length() && isSkipped.test(path.charAt(at))) {
+            at++;
+        }
+        return at;
+    }
+
+    private static boolean isLetter(int c) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
     }
 
-    private static boolean isDigit(char c) {
+    private static boolean isDigit(int c) {
         return c >= '0' && c <= '9';
     }
 }

@@ -22,7 +22,15 @@ class PathOrderTest {
 
     @Test
     void numbersHaveTheOrderOfTheirValuesAndIdsThatOfTheirTexts() {
-        assertThat(List.of("", "01H10Z", "01H9AZ", "a/9/b", "a/010/a", "a/11", "v9.csv", "v10.csv"))
+        assertThat(List.of("", "01H10Z", "01H9AZ", "a/08/c", "a/9/b", "a/10/a", "a/11", "v9.csv", "v10.csv"))
+                .isSortedAccordingTo(PathOrder::compare);
+    }
+
+    @Test
+    void aDateWithASuffixStaysAmongItsNeighbours() {
+        assertThat(List.of("p-20260109.csv", "p-20260109b.csv", "p-20260110.csv", "p-20270101.csv"))
+                .isSortedAccordingTo(PathOrder::compare);
+        assertThat(List.of("2026-01-08", "2026-01-09T1200", "2026-01-09v2", "2026-01-10", "2026-01-19v2", "2026-01-20"))
                 .isSortedAccordingTo(PathOrder::compare);
     }
 
