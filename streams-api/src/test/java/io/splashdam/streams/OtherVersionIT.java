@@ -21,6 +21,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -138,6 +139,17 @@ class OtherVersionIT {
         expectCopied("a", "b");
 
         assertThat(stateOf(start(Rig::copy, cluster()))).isEqualTo("WAITING");
+    }
+
+    @Test
+    void anInstanceWithTimersWaitsForThoseWithoutADigest() throws Exception {
+        Consumer<StreamsBuilder> silence = builder -> builder.<String, String>stream("in")
+                .groupByKey()
+                .silentFor(Duration.ofHours(1))
+                .to("out");
+        catchUp(start(silence, withoutDigest(cluster())));
+
+        assertThat(stateOf(start(silence, cluster()))).isEqualTo("WAITING");
     }
 
     @Test

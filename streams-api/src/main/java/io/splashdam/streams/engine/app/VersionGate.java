@@ -28,6 +28,10 @@ import java.util.stream.Stream;
 public final class VersionGate {
     private final String applicationId;
     private final LogClient logClient;
+
+    /** Instances without a digest cannot take over a task whose timers have format 5. */
+    private final boolean hasTimers;
+
     private final Set<String> forbiddenGroups = new HashSet<>();
     private volatile GroupVersion version;
     private volatile String waitReason = "";
@@ -54,6 +58,7 @@ public final class VersionGate {
     VersionGate(ProcessorTopology topology, InstanceContext context) {
         this.applicationId = context.applicationId();
         this.logClient = context.logClient();
+        this.hasTimers = topology.hasTimers();
         // Programs for Kafka Streams have no state for waiting, and rely on its rules for rolling deploys.
         this.version = Profile.isKafkaStreams() ? GroupVersion.NONE : GroupVersion.of(stages(topology));
     }
@@ -103,8 +108,8 @@ public final class VersionGate {
                 .map(this::membersOf)
                 .filter(members -> !members.isEmpty())
                 .toList();
-        version = new GroupVersion(
-                version.digest(), groups.stream().anyMatch(members -> GroupVersion.isUnversioned(members.protocol())));
+        boolean hasUnversioned = groups.stream().anyMatch(members -> GroupVersion.isUnversioned(members.protocol()));
+        version = new GroupVersion(version.digest(), hasUnversioned && !hasTimers);
         return groups.stream().map(members -> turnIn(members, processId)).reduce(Turn.OPEN, Turn::and);
     }
 
