@@ -164,6 +164,16 @@ public final class TaskMeter {
         }
     }
 
+    /** Called before the thread works for another task. Returns the argument for {@link #resume}. */
+    public int pause() {
+        return enter(IDLE);
+    }
+
+    /** Called when the thread has returned from the other task. */
+    public void resume(int operator) {
+        exit(operator);
+    }
+
     int enter(int operator) {
         int caller = running;
         running = operator;

@@ -35,7 +35,7 @@ final class ExchangeCall {
         if (key == null || value == null) {
             return false;
         }
-        target.pass(in, key, value);
+        exchange.call(target, in, key, value);
         return true;
     }
 

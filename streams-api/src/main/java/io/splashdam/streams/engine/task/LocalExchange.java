@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.task;
 
 import io.splashdam.state.ObjectSizes;
+import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
 import java.util.List;
@@ -12,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalExchange implements SinkTarget {
     private final LocalPartition[] partitions;
+    private final TaskMeter writer;
     private final ObjectSizes sizes = new ObjectSizes();
     private int sampleBytes;
 
     /** Null if the task runs on the thread that owns the partitions. */
     private @Nullable ExchangeResults results;
 
-    LocalExchange(List<LocalPartition> partitions) {
+    LocalExchange(List<LocalPartition> partitions, TaskMeter writer) {
+        this.writer = writer;
         this.partitions = partitions.toArray(LocalPartition[]::new);
     }
 
@@ -31,6 +34,16 @@ final class LocalExchange implements SinkTarget {
     @Nullable
     LocalPartition calledPartition() {
         return partitions.length == 1 && results == null && partitions[0].isCalled() ? partitions[0] : null;
+    }
+
+    /** Lets the task of the partition process a record. The time counts for its operators alone. */
+    void call(LocalPartition target, Row sent, Field key, Field value) {
+        int operator = writer.pause();
+        try {
+            target.pass(sent, key, value);
+        } finally {
+            writer.resume(operator);
+        }
     }
 
     @Override
@@ -50,7 +63,7 @@ final class LocalExchange implements SinkTarget {
         if (results != null) {
             results.add(target, serialized, keptBytes(serialized.value()));
         } else if (target.isCalled()) {
-            target.pass(serialized, serialized.key(), serialized.value());
+            call(target, serialized, serialized.key(), serialized.value());
         } else {
             target.add(serialized, keptBytes(serialized.value()));
         }

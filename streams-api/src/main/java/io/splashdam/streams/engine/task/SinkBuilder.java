@@ -70,7 +70,7 @@ final class SinkBuilder {
             local.forEach(each -> each.queueIn(
                     environment.order().sequencer(), stages.of(sink.name()), order.isSequenced(subTopology.id())));
         }
-        SinkTarget target = local != null ? new LocalExchange(local) : output(sink);
+        SinkTarget target = local != null ? new LocalExchange(local, context.meter) : output(sink);
         RecordFormat format = topology.isRepartition(topic)
                 ? formats.of(sink.name(), topic, sink.keySerde(), sink.valueSerde())
                 : formats.ofOutput(
