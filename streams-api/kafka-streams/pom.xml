@@ -91,11 +91,19 @@
                     <include>io/splashdam/broker/console/WindowedKeys*</include>
                     <include>io/splashdam/broker/failure/**</include>
                     <include>io/splashdam/broker/graph/**</include>
+                    <include>io/splashdam/broker/limit/HeapBusyException*</include>
                     <include>io/splashdam/broker/observe/EventLine*</include>
+                    <include>io/splashdam/broker/record/*Codec*</include>
+                    <include>io/splashdam/broker/record/BigEndian*</include>
+                    <include>io/splashdam/broker/record/BoundedBytes*</include>
+                    <include>io/splashdam/broker/record/Compression.*</include>
+                    <include>io/splashdam/broker/record/Compression$*</include>
+                    <include>io/splashdam/broker/record/DecompressedTooLargeException*</include>
                     <include>io/splashdam/broker/record/MalformedBatchException*</include>
+                    <include>io/splashdam/broker/record/ObjectPool*</include>
                     <include>io/splashdam/broker/record/RecordHeader*</include>
                     <include>io/splashdam/broker/record/RowBlock*</include>
-                    <include>io/splashdam/broker/record/VarintReader*</include>
+                    <include>io/splashdam/broker/record/Varint*</include>
                     <include>io/splashdam/broker/storage/**</include>
                     <include>io/splashdam/broker/supervision/Repeat*</include>
                   </includes>
