@@ -94,11 +94,10 @@ class ExchangeIT {
                         Embedded.on(splashdam));
                 KafkaStreams far = new KafkaStreams(
                         WordCountAppIT.wordCount(), config, KafkaCluster.at(splashdam.listen(0), Map.of()))) {
-            beside.start();
+            far.start();
             new Lines(Broker.of(splashdam).client()).write(0, "a b a");
             awaitCounts(Map.of("a", 2L, "b", 1L));
-            far.start();
-            assertThat(far.await(State.RUNNING, Duration.ofSeconds(30))).isTrue();
+            beside.start();
             new Lines(Broker.of(splashdam).client()).write(1, "a c");
             await().atMost(Duration.ofSeconds(20)).until(() -> beside.state() == State.ERROR);
             assertThat(beside.failure())
