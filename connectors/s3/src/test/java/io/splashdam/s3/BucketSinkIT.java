@@ -137,6 +137,7 @@ class BucketSinkIT {
     @Tag("scaled")
     void eachRecordIsPublishedOnce(Fault fault) throws Exception {
         int stride = Soak.size(100, 0) > 0 ? 1 : 3;
+        int interruptions = 0;
         boolean isInterrupted = true;
         for (int step = 0; isInterrupted; step += stride) {
             Location out = bucket.resolve("out" + step);
@@ -158,6 +159,7 @@ class BucketSinkIT {
                             file.getValue().moveTo(taken.resolve(file.getKey()));
                         }
                     });
+            interruptions += isInterrupted ? 1 : 0;
             continueTo(7, out, "old");
 
             List<String> all = new ArrayList<>(S3Server.lines(taken, RESULTS));
@@ -165,6 +167,7 @@ class BucketSinkIT {
             assertThat(all).as("step %d", step).containsExactlyInAnyOrderElementsOf(lines("old", 7));
             assertThat(S3Server.objects(out, ".*\\.new")).as("step %d", step).isEmpty();
         }
+        assertThat(interruptions).isPositive();
     }
 
     @ParameterizedTest
@@ -172,6 +175,7 @@ class BucketSinkIT {
     @Tag("scaled")
     void anInterruptedReplacementIsRepeated(Fault fault) throws Exception {
         int stride = Soak.size(100, 0) > 0 ? 1 : 47;
+        int interruptions = 0;
         boolean isInterrupted = true;
         for (int step = stride - 1; isInterrupted; step += stride) {
             Location out = bucket.resolve("out" + step);
@@ -180,12 +184,14 @@ class BucketSinkIT {
 
             // The new files have the names of the old ones.
             isInterrupted = interrupt(fault, step, () -> replace(4, out), () -> replace(4, out));
+            interruptions += isInterrupted ? 1 : 0;
             continueTo(5, out, "new");
 
             List<String> expected = new ArrayList<>(lines("new", 5));
             expected.add("foreign");
             assertThat(S3Server.lines(out, RESULTS)).as("step %d", step).containsExactlyInAnyOrderElementsOf(expected);
         }
+        assertThat(interruptions).isPositive();
     }
 
     @Test
