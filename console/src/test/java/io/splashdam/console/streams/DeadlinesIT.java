@@ -63,8 +63,9 @@ class DeadlinesIT {
             assertThat(api.get("streams/shop/stores/unpaid-timers?key=ann").body())
                     .containsSubsequence("13:00:00Z", "tea", "13:01:00Z", "jam");
             Browser.require();
-            try (Browser browser = Browser.open(api.console(), "streams/shop?step=node:unpaid")) {
-                browser.see("2 waiting").click("View store").see("jam");
+            try (Browser browser = Browser.open(api.console(), "streams/shop")) {
+                browser.see("2 waiting").run("await page.getByRole('button', { name: 'notFollowedBy' }).click()");
+                browser.click("View store").see("jam");
             }
         }
     }
