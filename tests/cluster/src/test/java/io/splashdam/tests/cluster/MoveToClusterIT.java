@@ -44,8 +44,12 @@ class MoveToClusterIT extends ClusterFixture {
             staying.runNight();
             String move = "move --execute --replication-factor 3 --to " + cluster.bootstrap();
 
-            for (int round = 0; round < ROUNDS; round++) {
-                kill(moving.arguments(move));
+            // A later kill may come after the end of the command.
+            assertThat(kill(moving.arguments(move), 1 + random.nextInt(STEPS / 2), 0))
+                    .as("the move was killed before its end")
+                    .isTrue();
+            for (int round = 1; round < ROUNDS; round++) {
+                kill(moving.arguments(move), 1 + random.nextInt(STEPS), random.nextInt(300));
             }
             System.out.println(moving.execute(move, 0));
 
@@ -69,23 +73,25 @@ class MoveToClusterIT extends ClusterFixture {
         }
     }
 
-    /** Kills the command shortly after a random line of its progress. It must not fail by itself. */
-    private void kill(List<String> arguments) throws Exception {
+    /** Kills the command after some lines of its progress. It must not fail by itself. Returns false if it had ended. */
+    private static boolean kill(List<String> arguments, int steps, int delayMs) throws Exception {
         Process process = new ProcessBuilder(SumPrograms.command(MovingShop.class, arguments.toArray()))
                 .redirectErrorStream(true)
                 .start();
         List<String> lines = new ArrayList<>();
         try (BufferedReader output = process.inputReader(UTF_8)) {
-            int stepsLeft = 1 + random.nextInt(STEPS);
+            int stepsLeft = steps;
             for (String line = output.readLine(); line != null && stepsLeft > 0; ) {
                 lines.add(line);
                 stepsLeft -= line.matches("(creating|writing|setting) .*") ? 1 : 0;
                 line = stepsLeft > 0 ? output.readLine() : null;
             }
-            if (process.waitFor(random.nextInt(300), TimeUnit.MILLISECONDS)) {
+            boolean hasEnded = process.waitFor(stepsLeft > 0 ? 60_000 : delayMs, TimeUnit.MILLISECONDS);
+            if (hasEnded) {
                 assertThat(process.exitValue()).as("%s", lines).isZero();
             }
             System.out.println("killed after: " + lines.getLast());
+            return !hasEnded;
         } finally {
             process.destroyForcibly().waitFor();
         }
