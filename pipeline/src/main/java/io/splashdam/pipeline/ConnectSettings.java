@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Holds the settings of a connector that do not depend on its type. The names are those of Kafka Connect where the
  * meaning is the same.
  *
+ * <p>Both intervals are the longest waits. A source commits when it has no more input. A sink writes when it has read
+ * all records, and a tenth of the commit interval has passed since its last write.
+ *
  * @param commitIntervalMs {@code commit.interval.ms}: the longest time that records wait for others before they are
  *     committed together. With the default, a source in a bounded run may wait longer for 10,000 records
  * @param maxCommitBytes {@code commit.max.bytes}: the size at which a commit happens before the interval ends. It also

@@ -49,6 +49,21 @@ import org.jspecify.annotations.Nullable;
  * Use {@link LogFiles} for a log that rotates. Names that begin with a dot or an underscore, and those of unfinished uploads, such as
  * {@code *.tmp} and {@code *.part}, are ignored.
  *
+ * <p>A file is recognized by a checksum of all that was read, so it may be renamed or compressed. Links to folders are
+ * followed, and each file is read once. A value in a folder such as {@code region=north} is percent-decoded.
+ *
+ * <p>When a feed compares two lines, the order of columns, the spelling of their names, empty fields and the field with
+ * the file's name do not count. A line that lacks a column of a declared id is rejected. Without a declared id, a
+ * single file that only grows may repeat any line. From the second file on, a column {@code id} is the id, unless a
+ * line has lacked it or a file has repeated one of its values. If the lines have ids, the source stops at a line
+ * without an id, and at an id that occurs twice in a file. Otherwise it stops at an overwritten file, and at a new file
+ * that repeats a line, an id or a key that has been unique. It also stops if an overwritten file has held records that
+ * have expired.
+ *
+ * <p>For a table, a bad line stops the source before it changes a row, unless bad records are skipped. A feed that
+ * moves its files passes on all their rows. A service waits for a file of a mirror that has become empty, and for an
+ * incomplete compressed or Parquet file. It reads a new file that keeps growing after ten times {@code settle.ms}.
+ *
  * <p>Immutable: the fields of a copy are set before it is returned.
  */
 public final class DataFiles implements RereadableSourceConnector {

@@ -38,6 +38,16 @@ import java.util.Optional;
  * Each partition has one open file, {@code *.tmp}, to which the commits append. It gets its final name when it is large or old enough,
  * and when the sink stops. Other programs may remove files with final names. For a bucket, the open files are temporary local files.
  *
+ * <p>CSV is UTF-8 with the quotes of RFC 4180, and Parquet is compressed with zstd. Without a declared type, a class or
+ * a schema, the values of the first file give a column of Parquet its type. Whole numbers give {@code long} or
+ * {@code decimal(38,0)}. Fractions give {@code double} if that keeps all digits, and otherwise {@code decimal(38,18)}.
+ * Texts in ISO 8601 give a date or a timestamp, objects and arrays give {@code json}, and all other values give
+ * {@code text}. A column that has its type also reads texts. A UUID and a decimal of more than 38 digits are written as
+ * text.
+ *
+ * <p>The order is guaranteed within a partition, but the files of different partitions do not appear at the same
+ * moment. A late record goes to a further file in the folder of its day. A full disk is retried.
+ *
  * @param extension the extension of the file names, such as {@code jsonl}
  * @param rollBytes {@code roll.bytes}: the commit with which a file reaches this size is its last one
  * @param rollMs {@code roll.ms}: the time after its first record at which a file gets its final name; 0 for a file per commit

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * while the source runs, is paused or stopped. The limitations are listed in {@code docs/reference/connectors/source-log.md}. A rewritten file
  * is read again from its beginning, which the summary of a pipeline reports. Use {@link DataFiles} for data that may be edited.
  *
+ * <p>The source also follows a directory that is renamed, as from {@code logs} to {@code logs.old}, and created again.
+ * Rotated files with the same modification time are ordered by their names. NUL bytes at the beginning of a file are
+ * skipped; they appear when a program keeps its old position in a truncated log.
+ *
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
  * @param maxRecordBytes the size above which a record is rejected
  * @param rotationWaitMs how long a rotated file may still be written to before the next one is read

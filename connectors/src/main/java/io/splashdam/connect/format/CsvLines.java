@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  *       name {@code column_3}.
  * </ul>
  *
+ * <p>A first line such as {@code sep=;} names the separator. Without a key, a comma in the header takes precedence over
+ * other separators. A title has to be skipped only if there is no key, if one of its fields is the name of the key, or
+ * if it fills all columns directly above the header. After an unclosed quote, reading continues with the next line.
+ *
  * @param separator one ASCII character. With a comma, the header of a file may also have semicolons, tabs or {@code |}
  * @param key the column whose text becomes the key; null for no key. Its name may differ in case and separators. Without
  *     quotes, {@code 17.0} gives the key {@code 17}

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
  * Reads each row of a Parquet file as a JSON object: {@code DataFiles.feed(directory).as(ParquetRows.of("id"))}. Requires
  * {@code io.splashdam:splashdam-parquet}.
  *
+ * <p>Times are ISO 8601, decimals have the scale of their column, lists are arrays, and structs and maps are objects. A
+ * timestamp without a zone fits a {@code LocalDateTime}. Files may be compressed with snappy, zstd, lz4 or gzip.
+ *
  * @param key the column whose text becomes the key; null for no key
  * @param readsBinaryAsString see {@link #withBinaryAsString}
  */

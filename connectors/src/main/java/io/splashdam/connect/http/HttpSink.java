@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * "orders")}. The document ids of a search engine are the keys of the records, so a record that is sent again does not
  * create a second document.
  *
+ * <p>With {@code lines}, JSON is joined into one line, and other values with a line feed are rejected. With
+ * {@code bulk}, deleting a missing document and creating an existing one count as success. Offsets are not used as
+ * versions of documents, because updates would be lost if a topic is created again or gets more partitions.
+ *
  * @param bulk the settings of {@link Format#BULK}; null with the other forms
  * @param clock converts the date of a {@code Retry-After} header to a delay
  */

@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  * are durable, and writes all of them or none.
  *
  * <p>Each process of the pipeline accepts requests. In a bounded run, the source ends at once. Immutable.
+ *
+ * <p>Records get the time at which they are written, and keep the order of their request in each partition. During a
+ * start that reads tables or restores stores, requests wait for up to 10 s, so that their events find the rows. The
+ * first request with an id also waits until the source has read the ids of the last seven days.
+ *
+ * <p>With gzip, a signature may cover the compressed or the original body. Headers that begin with {@code ce-} are
+ * percent-decoded. If a pipeline has several sources, the token of any of them opens the other pages of the port.
  */
 public abstract sealed class HttpSource implements SourceConnector {
     /** Specifies how a sender signs its requests. All schemes use HMAC-SHA256. */

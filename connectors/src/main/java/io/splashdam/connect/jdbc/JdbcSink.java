@@ -41,6 +41,25 @@ import java.util.Optional;
  * If a field is absent, an existing row keeps the value of its column, and a new row gets the default. A null is
  * written as NULL, and an object or array as its JSON text.
  *
+ * <p>Without a class or a schema, a new column gets its type from its first values: {@code numeric} for numbers
+ * ({@code bigint} in a key), {@code boolean}, a date or timestamp for texts in ISO 8601, {@code jsonb} for objects and
+ * arrays, and otherwise {@code text}. An array becomes an array in such a column of PostgreSQL. A binary column takes
+ * only hexadecimal digits with PostgreSQL's prefix. The field of a generated column is ignored. Names need no quoting.
+ * The sink refuses to begin appending to another table that has rows.
+ *
+ * <p>Records with the same fields are sent together, so records with varying fields can be several times slower.
+ * PostgreSQL gets no {@code COPY} for views, partitioned tables, tables with triggers, foreign keys, rules or policies,
+ * and columns of the types {@code money} and {@code interval}.
+ *
+ * <p>In SQLite, an instant is written with {@code +00:00}, so that the texts sort in the order of time. MySQL is
+ * written in strict mode. An {@code AUTO_INCREMENT} column keeps the value 0, and a row that repeats the unique value
+ * of another row is rejected. The texts of a new key share 3,072 bytes. A statement that writes an instant to a
+ * {@code TIMESTAMP} runs in UTC, and so do its defaults and triggers.
+ *
+ * <p>While a declared table is replaced, its triggers and constraints may see only the last change of a row in each
+ * batch, and PostgreSQL's deferred constraints are checked at once. If the class of the values is unknown, or a type
+ * changes in MySQL, a change that needs a new table is found only at the end of the replacement.
+ *
  * @param columns the columns to write, each from the field with its name; other fields are ignored. If there are none,
  *     all columns of the table are used, and a record with a field that has no column is rejected
  * @param keyColumns a record upserts the row with the same values in these columns. A record without a value deletes

@@ -32,6 +32,13 @@ import org.jspecify.annotations.Nullable;
  * <p>If the pipeline reads the topic only as a table, the source compares all rows like {@link JdbcTableSource}, so that changes
  * and deletions arrive too. {@link #onlyNewRows} turns this off.
  *
+ * <p>Autovacuum, {@code pg_dump} and other sources do not delay the source. In MySQL, it waits for two to four seconds
+ * at a gap in the ids. Where the source would wait anyway, the delay is added to the wait. With a delay and without a
+ * timestamp, a run that finds new rows lasts at least as long as the delay.
+ *
+ * <p>MySQL's {@code TIMESTAMP} is read as an instant in UTC, and so is a {@code DATETIME} with the comment
+ * {@code instant in UTC}, unless the source reads a query. Values of {@code TINYINT(1)} other than 0 and 1 are numbers.
+ *
  * @param table a name, or a query in parentheses with an alias
  * @param incrementing a column that identifies a row and whose values only grow; a NULL stops the source
  * @param timestamp the column with the time of the last change, so that changed rows are read again; null reads only

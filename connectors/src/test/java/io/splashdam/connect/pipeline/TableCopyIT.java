@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Copies a table with the pipeline of docs/reference/connectors.md. */
+/** Copies a table with the pipeline of docs/guides/databases.md. */
 class TableCopyIT {
     @TempDir
     Path temp;
@@ -30,7 +30,7 @@ class TableCopyIT {
 
     @BeforeEach
     void load() throws Exception {
-        String page = Files.readString(Path.of("../docs/reference/connectors.md"));
+        String page = Files.readString(Path.of("../docs/guides/databases.md"));
         String example = page.substring(page.indexOf("database.shop.url"));
         pipeline = Pipeline.read(Files.writeString(
                         temp.resolve("copy.properties"), example.substring(0, example.indexOf("```"))))
