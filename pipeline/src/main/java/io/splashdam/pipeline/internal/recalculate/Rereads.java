@@ -17,7 +17,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Plans and executes the part of a recalculation in which sources read their origins again. Used by one thread. */
+/**
+ * Plans and executes the part of a recalculation in which sources read their origins again. Used by one thread.
+ *
+ * <p>A topic is created again in the order of the files if none of its records has to stay, and its events look up only
+ * mirrors. Otherwise it is copied twice, and keeps its number of partitions.
+ */
 final class Rereads {
 
     private final Review review;

@@ -11,7 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Chooses the partitions of the new topics of a pipeline that have no declared number (ADR 242). It changes nothing. */
+/**
+ * Chooses the partitions of the new topics of a pipeline that have no declared number (ADR 242). It changes nothing.
+ *
+ * <p>The first of these rules that applies gives the number:
+ *
+ * <ol>
+ *   <li>The number of an existing or declared topic with which the topic is joined directly.
+ *   <li>One, if an application writes the topic, and its readers keep their state in one task.
+ *   <li>The highest number among the inputs of the topic's writers, and among the topics with which it is joined. A
+ *       join behind a repartitioning contributes the number of the repartitioning's inputs, up to 32. Such a join is
+ *       ignored if that number is 1, or if the application keeps its state in one task.
+ *   <li>The default of the brokers.
+ * </ol>
+ */
 final class PartitionChoice {
     private final List<PipelineApplication> applications;
 

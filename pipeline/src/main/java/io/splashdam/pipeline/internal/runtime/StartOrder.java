@@ -31,6 +31,15 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>Each process decides by itself, from facts that no step changes before all processes have passed it.
+ *
+ * <p>Sources of events copy while the applications run, except in these cases:
+ *
+ * <ul>
+ *   <li>Several inputs have event times.
+ *   <li>An input with event times fills a joined table.
+ *   <li>The pipeline has state, and the source copies a topic.
+ *   <li>The pipeline has windows, and the snapshot of the source was interrupted or is processed again.
+ * </ul>
  */
 final class StartOrder {
     private static final Logger log = LoggerFactory.getLogger(StartOrder.class);

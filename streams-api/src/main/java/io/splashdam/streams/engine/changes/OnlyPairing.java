@@ -8,6 +8,16 @@ import java.util.Optional;
 /**
  * Decides whether the proposal of {@link Pairing} is the only possible one, so that it needs no confirmation (ADR 188).
  *
+ * <p>The user has to confirm the pairs in these cases:
+ *
+ * <ul>
+ *   <li>Two unnamed stores have the same method, inputs, windows and serdes.
+ *   <li>The old name was in the code.
+ *   <li>There are several unnamed repartition topics, and one of them has unread records.
+ *   <li>{@code state.names} is set, or {@code state.changes.allow} names the store.
+ *   <li>The application uses the jar that replaces Kafka Streams.
+ * </ul>
+ *
  * @param lastRun the names with which the last run has used the stored state
  * @param allowed the entries of {@code state.changes.allow}
  */

@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * can get keys whose entries another task has. A placement lists one or more ways, such as
  * {@code hash with string keys and producers of orders with long keys}.
  *
+ * <p>A new repartitioning is accepted if its hash assigns the sampled keys to their present partitions. Removing a
+ * repartitioning is refused while the input is empty, because the partitioning of the producers is then unknown. It is
+ * also refused unless the keys are strings, numbers or bytes.
+ *
  * @param storeKeys the format of the store's keys
  * @param ofEntries returns where the entries of the store are
  * @param ofProducers returns where the records of a topic or a pattern are

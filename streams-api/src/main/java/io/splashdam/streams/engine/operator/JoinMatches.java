@@ -7,6 +7,9 @@ import java.util.function.Supplier;
 /**
  * Counts the records of a join that find a partner, and keeps examples of those that do not. The nodes of one join in one task share
  * it. Owned by the task's thread; other threads may call {@link #report}.
+ *
+ * <p>A join that has matched nothing causes a warning. In a running application, a join of two streams warns only after
+ * the window of a record has closed. While the right side is empty, only an inner join of a stream with a table warns.
  */
 public final class JoinMatches {
     private final KeyExamples left = new KeyExamples();

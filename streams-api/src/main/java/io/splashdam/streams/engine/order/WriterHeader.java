@@ -21,6 +21,9 @@ import org.apache.kafka.common.header.internals.RecordHeader;
  *
  * <p>One sub-topology can <em>claim</em> a topic. Its task 2 then owns the records without a header in partition 2, so
  * records that keep their partition need no header. Owned by the task's thread.
+ *
+ * <p>The header has 11 bytes, or 17 while earlier records are held. It is on all records of a topic's second writer, of
+ * an application that can hold records, and of an application that changes keys and finds earlier records in the topic.
  */
 public final class WriterHeader {
     static final String KEY = "_sd";

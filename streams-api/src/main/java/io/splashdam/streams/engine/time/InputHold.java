@@ -19,6 +19,10 @@ import java.util.Map;
  * </pre>
  *
  * <p>Pure. Owned by the stream thread.
+ *
+ * <p>A record is behind its partition if an earlier record is newer by more than the shortest grace period. With one
+ * minute and the timestamps 12:10, 12:09:30 and 12:02, only the last record holds time. The wait for arrivals does not
+ * count down while fetched records cannot be processed, and begins again after a restart or a rebalance.
  */
 public final class InputHold {
     private static final int MAX_RANGES = 256;

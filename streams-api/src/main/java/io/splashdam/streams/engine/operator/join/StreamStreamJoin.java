@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * that lie in its window. In a left or outer join, a record without a match is held until no match can arrive any more
  * (KAFKA-10847). It is then joined with null.
  *
+ * <p>A late record of the right side of a left join is stored for as long as a left record that is on time can match
+ * it.
+ *
  * <p>Owned by the task's thread.
  */
 public final class StreamStreamJoin implements Operator {
