@@ -101,6 +101,19 @@ public class StreamsBuilder {
      * and names the field. To store a collection with your own comparator, keep that comparator in a {@code static
      * final} field of a declared class.
      *
+     * <p>A store keeps these contents of a field. A value that plain JSON cannot represent is several times slower to write.
+     *
+     * <ul>
+     *   <li>Lists, deques, and sets and maps in the order of insertion. They are still mutable when they are read.
+     *   <li>A {@code TreeSet}, {@code TreeMap}, {@code PriorityQueue}, {@code EnumSet} or {@code EnumMap}. Its comparator may be
+     *       the natural order, {@code CASE_INSENSITIVE_ORDER}, such a static field, or the reverse of one of these.
+     *   <li>A subclass, a {@code Long} in a field of the type {@code Object}, and a map whose keys are records, if the classes are declared.
+     *   <li>What Jackson leaves out or changes, for example with {@code @JsonIgnore} or a getter.
+     * </ul>
+     *
+     * <p>A {@code BitSet}, a subclass of a collection, or another class with unreadable fields is refused, unless its JSON
+     * loses nothing. A key with a comparator or an ignored component is refused.
+     *
      * @throws IllegalStateException if the builder already has a declaration, a stream or a table
      */
     public StreamsBuilder withTypes(Class<?>... types) {

@@ -25,6 +25,13 @@ import org.apache.kafka.common.serialization.Serializer;
  * <p>If the promise is broken, results depend on when commits happen. {@link io.splashdam.streams.TopologyTestDriver}
  * therefore converts every value, and throws an {@link AssertionError} if one is read back differently or is changed
  * afterwards. Adding or removing the declaration does not change the stored bytes.
+ *
+ * <p>A record needs the declaration if it has further getters, a time with the name of a zone, or Jackson annotations that do more
+ * than name or order its fields.
+ *
+ * <p>Some data is converted with any serde: keys, records without a key, records in a repartition topic or in a cycle, records that
+ * wait in a {@code delay} or {@code suppress}, the changes of a table that is grouped again, the rows of global tables, and the
+ * entries of stores with headers.
  */
 public class ImmutableSerde<T> implements Serde<T> {
     private final Serde<T> inner;

@@ -41,6 +41,17 @@ import org.apache.kafka.common.serialization.Serializer;
  * <p>A {@code BigDecimal} in the key of a store or a repartition topic loses its trailing zeros, so 7.5 and 7.50 are one key.
  *
  * <p>The text {@code null} in a topic is read like a tombstone.
+ *
+ * <p>A store keeps a sorted or an enum collection only if the field is declared with its class, such as {@code TreeSet} instead of
+ * {@code Set}. It refuses a subclass, a value that Jackson would leave out or change, and a time that is more precise than the
+ * pattern of its field. A text that does not have the form of that pattern is read as ISO 8601.
+ *
+ * <p>A column or an enum constant with the exact name takes precedence. Without a column {@code unitPrice}, a file with both {@code
+ * unit_price} and {@code UNIT_PRICE} is refused. From 2<sup>53</sup> on, an integer such as {@code 1e16} is refused, because it may
+ * have been rounded. An integer for a {@code double} is refused if its digits would change.
+ *
+ * <p>In a list or a map, each element of a sealed interface, or of a class with {@code @JsonTypeInfo}, names its class. {@code
+ * Consumed.of(Event[].class)} reads such a list.
  */
 public final class JsonSerde<T> implements Serde<T> {
     static final ObjectMapper DEFAULT_MAPPER = JsonCodec.asDefault(newMapper());
