@@ -35,7 +35,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Implements {@code splashdam schemas}. */
+/**
+ * Implements {@code splashdam schemas}.
+ *
+ * <p>The imports of a Protobuf file are searched in its folder and in those above it. A {@code $ref} is relative to its file, and must
+ * stay within that folder or the working directory. Types of Avro come from the .avsc files beside the file. {@code --check} also
+ * checks each changed import against its own subject.
+ *
+ * <p>An import also keeps soft-deleted versions, references, metadata and rules. New schemas never get the id of a skipped schema.
+ */
 @Command(
         name = "schemas",
         sortOptions = false,

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * ignore the second, whose writer decides again. A repeated or delayed append is ignored for the same reason.
  *
  * <p>Thread-safe. Replay changes a copy of the catalog, so a slow query delays neither replay nor other queries.
+ *
+ * <p>Every node knows an acknowledged change at once. Only a permanently deleted id can stay readable on another node, until that node
+ * receives a different request. A node that cannot read a record of a newer version responds with status 500 until it is updated.
  */
 final class Replica {
     /** The key of each record is this prefix and the version of the format. Other records are skipped. */

@@ -24,7 +24,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the paths of Confluent's REST API. A handler returns a value for JSON, or a text that is sent as it is. Thread-safe. */
+/**
+ * Implements the paths of Confluent's REST API. A handler returns a value for JSON, or a text that is sent as it is. Thread-safe.
+ *
+ * <p>In the mode IMPORT, each registration names its id and may name its version, and the compatibility is not checked. A new version
+ * inherits metadata and rules, unless it has its own or an empty object. A version cannot be deleted while another one refers to it.
+ * A schema that is registered again after its permanent deletion gets its old id.
+ */
 final class Routes {
     private final Replica replica;
     private final List<Route> routes = new ArrayList<>();

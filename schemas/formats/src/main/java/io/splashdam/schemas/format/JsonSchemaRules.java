@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 /**
  * Proves that the reader's schema accepts every document that the writer's accepts. Each keyword of the reader must
  * follow from each {@link JsonCase} of the writer. What cannot be proved is incompatible.
+ *
+ * <p>The reader may drop {@code pattern}, {@code format}, {@code not}, {@code if}, {@code contains}, {@code propertyNames} and
+ * dependencies, but may not add or change them. A branch can only be added to a {@code oneOf} if no old document matches it too.
+ * The alternatives are {@code anyOf}, or a required property with a {@code const}.
  */
 final class JsonSchemaRules {
     private static final int MAX_NESTED_SCHEMAS = 2 * Json.MAX_DEPTH;

@@ -61,6 +61,10 @@ public interface ParsedSchema {
     /**
      * Returns a payload as one line of JSON. The position of the buffer does not change.
      *
+     * <p>In Avro, decimals are numbers, dates and times are in ISO 8601, and bytes are in Base64. A union names its branch only if two
+     * branches are objects, or two are strings. Protobuf has its standard JSON mapping, with the names of the .proto file and with
+     * default values. Fields that are not in this schema are left out.
+     *
      * @throws org.apache.kafka.common.errors.SerializationException if it was not written with this schema
      */
     String toJson(ByteBuffer payload);

@@ -12,7 +12,20 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rules for Protobuf. Messages are matched by name, and fields by number. */
+/**
+ * The rules for Protobuf. Messages are matched by name, and fields by number.
+ *
+ * <p>These changes are incompatible:
+ *
+ * <ul>
+ *   <li>another package, or a removed message
+ *   <li>a field that becomes required, a removed required field, or a removed value of the enum of a required field
+ *   <li>another encoding or message type of a field. The types int32, int64, uint32, uint64, bool and enums share one encoding
+ *   <li>bytes that become a string which must be UTF-8, as in proto3
+ *   <li>a number that becomes or stops being repeated
+ *   <li>a removed member of a oneof, or two independent fields that end up in one oneof
+ * </ul>
+ */
 final class ProtobufRules extends Comparison<Descriptor> {
     private static final Set<List<Type>> WIDENINGS = Set.of(
             List.of(Type.INT32, Type.INT64),

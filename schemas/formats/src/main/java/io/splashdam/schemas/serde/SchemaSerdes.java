@@ -17,6 +17,15 @@ import org.apache.kafka.common.serialization.Serde;
  *
  * <p>A topology and its test driver give them their registry. Anywhere else, call {@link Serde#configure} with {@code
  * schema.registry.url}. A method throws {@link IllegalArgumentException} if its class or schema is not supported.
+ *
+ * <p>A Java record may contain {@code boolean}, {@code int}, {@code long}, {@code float}, {@code double}, {@code String}, {@code
+ * byte[]}, {@code UUID}, {@code BigDecimal}, {@code Instant}, {@code LocalDate}, enums, lists, maps with string keys, and other
+ * records. Keys are compared by their bytes, so the serdes sort the maps in a key, and the properties of a {@code JsonNode}.
+ *
+ * <p>The schemas of stores are registered at the start, and any other schema when its first record is written. The serde of a generated
+ * class finds the version that was registered from the same file, whatever the subjects of its references are, and also with Avro's
+ * {@code stringType=String}. It adds the classes of its schema to Avro's list of trusted classes. With {@code use.latest.version}, an
+ * Avro value with a field that the latest version lacks is refused.
  */
 public final class SchemaSerdes {
     private SchemaSerdes() {}
