@@ -64,6 +64,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe. The methods throw {@link UnknownTopicOrPartitionException} if the topic does not exist or has
  * been deleted, and {@link IllegalStateException} if the reader or its broker is closed.
+ *
+ * <p>A reader removes the internal header that orders the records of chained applications.
  */
 public final class TopicReader<K, V> implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TopicReader.class);

@@ -48,6 +48,10 @@ import org.jspecify.annotations.Nullable;
  * calls. A key has the same partition as with Kafka's producer. Records without a key go to the partitions in turn.
  * Callbacks of the futures may block and may write, so they can overlap, and can outlast {@link #flush}.
  * Closing the broker closes the writer, after the applications.
+ *
+ * <p>Each blocked callback delays later futures by about 10 ms, so use {@code thenAcceptAsync} for slow work. Closing the broker waits
+ * up to 30 seconds for the pending records of each writer. In a cluster, {@code message.timestamp.after.max.ms} applies as for a
+ * producer, and each node runs one atomic write at a time.
  */
 public final class TopicWriter<K, V> implements AutoCloseable {
     /** An upper bound for the lengths, deltas and attributes of a record or a header. */
