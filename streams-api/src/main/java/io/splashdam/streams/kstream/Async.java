@@ -8,6 +8,19 @@ import java.util.function.Predicate;
  * Configures the calls of {@code mapAsync}, for example
  * {@code Async.perKey().withMaxInFlight(200).withTimeout(Duration.ofSeconds(2)).withRetries(3)}.
  *
+ * <p>A commit stores the records of open calls. It waits for the calls instead in these cases:
+ *
+ * <ul>
+ *   <li>The guarantee is {@code at_least_once}, or a waiting record and its source record together exceed 256 KiB.
+ *   <li>A waiting record has no serde. Strings, numbers and byte arrays need none. A record of another branch can wait before a
+ *       join, and then needs the serde of its source, or a default serde and {@code equals}.
+ *   <li>A later operator observes the order, and is a processor without watermarks, is in a cycle, or joins a table that is restored
+ *       from its topic.
+ *   <li>A later operator observes the order, and any store of the topology has a time to live.
+ * </ul>
+ *
+ * <p>A single window after the call makes all branches of the call wait for a slow call.
+ *
  * @param maxInFlight the maximum number of calls per task that have started and whose results have not been forwarded.
  *     The task stops reading when the same number of further calls could start.
  * @param timeoutMs the timeout of each attempt

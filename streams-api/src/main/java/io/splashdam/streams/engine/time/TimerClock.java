@@ -30,6 +30,10 @@ import java.util.function.LongUnaryOperator;
  * <p>Each of these times is a {@link PendingTime}, and so overtakes no record that is in the log.
  *
  * <p>Pure. Owned by the stream thread.
+ *
+ * <p>The tasks of an operator in one process follow its newest record, so records that a filter has removed do not advance its time.
+ * They do count for how far an input has been read. After a start, a wall-clock timer waits for the existing input, and then for
+ * twice the wait.
  */
 public final class TimerClock {
     private static final long NEVER = Long.MAX_VALUE;
