@@ -20,7 +20,16 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes damaged replicas through the steps of {@link LogDamage}. Called under the lock of {@link Replication}. */
+/**
+ * Takes damaged replicas through the steps of {@link LogDamage}. Called under the lock of {@link Replication}.
+ *
+ * <ol>
+ *   <li>The replica steps aside. A leader does so only if another replica with all committed records can take over.
+ *   <li>The damaged segment and all later ones are renamed to {@code *.aside}. A compacted log is set aside entirely.
+ *   <li>The replica copies the records from the leader, and continues that copy after an interruption. It does not lead
+ *       meanwhile, not even after a restart or in an unclean election.
+ * </ol>
+ */
 public final class Repairs {
     private static final Logger log = LoggerFactory.getLogger(Repairs.class);
 

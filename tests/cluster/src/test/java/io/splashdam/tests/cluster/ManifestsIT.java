@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class ManifestsIT {
     private static final Path CLUSTER = Path.of("../../app/distribution/src/container/cluster");
-    private static final Path PAGE = Path.of("../../docs/operating/kubernetes.md");
+    private static final Path PAGE = Path.of("../../docs/operating/deploying.md");
     private static final String HOSTS = """
             127.0.0.1 localhost
             127.31.0.1 splashdam-1.splashdam-nodes.default.svc splashdam
