@@ -1,4 +1,4 @@
-// Takes the pictures of docs/operating/console.md from `bin/splashdam demo --console`. It needs what the browser tests need, and about a minute:
+// Takes the pictures of docs/operating/monitoring.md#the-console from `bin/splashdam demo --console`. It needs what the browser tests need, and about a minute:
 //
 //     NODE_PATH=target/node/node_modules node console/screenshots.cjs
 const { chromium } = require('playwright-core')

@@ -1,5 +1,5 @@
 # The pipeline with three replicas, on a cluster of Splashdam or Apache Kafka that exists. The results go to PostgreSQL.
-# Splashdam's docs/operating/kubernetes.md has the steps, and docs/operating/deploying.md those for an edit.
+# Splashdam's docs/operating/deploying.md#kubernetes has the steps, and docs/operating/deploying.md those for an edit.
 # Push the image of Containerfile to your registry, enter its name below, and create the Secret quakes-connections.
 apiVersion: v1
 kind: Service

@@ -1,4 +1,4 @@
-# The pipeline with its broker on Kubernetes. Splashdam's docs/operating/kubernetes.md has the steps.
+# The pipeline with its broker on Kubernetes. Splashdam's docs/operating/deploying.md#kubernetes has the steps.
 # Push the image of Containerfile to your registry, enter its name below, and create the Secret quakes-security.
 # Producers in the namespace connect to quakes:9092, with TLS and a login.
 apiVersion: v1

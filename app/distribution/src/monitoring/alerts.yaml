@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. Add this file to rule_files. docs/operating/operations.md shows how to scrape the processes.
+# Alert rules for Prometheus. Add this file to rule_files. docs/operating/monitoring.md shows how to scrape the processes.
 # Give each cluster and each pipeline a job of its own, with a name that begins with splashdam.
 groups:
   - name: splashdam-brokers
@@ -65,7 +65,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has damaged replicas that are not repaired yet. See docs/operating/repair.md."
+          summary: "{{ $labels.instance }} has damaged replicas that are not repaired yet. See docs/operating/backup.md#repair."
       - alert: SplashdamLimitReached
         expr: increase(splashdam_bound_refusals_total[10m]) > 0
         labels: {severity: warning}

@@ -1,4 +1,4 @@
-# Backs up the cluster of statefulset.yaml each night, and keeps seven backups. docs/operating/kubernetes.md has the steps.
+# Backs up the cluster of statefulset.yaml each night, and keeps seven backups. docs/operating/deploying.md#kubernetes has the steps.
 # Enter the name of your image below, and create the Secret splashdam-backup.
 apiVersion: v1
 kind: PersistentVolumeClaim

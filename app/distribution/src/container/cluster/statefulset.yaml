@@ -1,4 +1,4 @@
-# Three brokers with TLS, logins and a schema registry, on Kubernetes 1.28 or newer. docs/operating/kubernetes.md has the steps.
+# Three brokers with TLS, logins and a schema registry, on Kubernetes 1.28 or newer. docs/operating/deploying.md#kubernetes has the steps.
 # Push the image of ../Containerfile to your registry, enter its name below, and create the Secret splashdam-security.
 # Clients in the namespace connect to splashdam:9092, and to https://splashdam:8081 for schemas.
 apiVersion: v1

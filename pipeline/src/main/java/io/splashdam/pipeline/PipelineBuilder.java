@@ -173,7 +173,7 @@ public final class PipelineBuilder {
     }
 
     /**
-     * Sets any key of a pipeline file (docs/reference/pipelines.md), such as {@code num.stream.threads} for all applications, or
+     * Sets any key of a pipeline file (docs/guides/pipelines.md), such as {@code num.stream.threads} for all applications, or
      * {@code app.NAME.num.stream.threads} for one. Settings of applications may be objects, such as a serde. Keys such as
      * {@code source.NAME.errors.tolerance} override the {@link ConnectSettings} of a connector.
      */

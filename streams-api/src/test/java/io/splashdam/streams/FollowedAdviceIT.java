@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Does what the refusal of a changed topology and docs/reference/topology-changes.md recommend, and compares the results. */
+/** Does what the refusal of a changed topology and docs/guides/changes.md#keeping-the-state recommend, and compares the results. */
 class FollowedAdviceIT {
     private static final String ALLOW = "state.changes.allow";
     private static final Duration TEN = Duration.ofSeconds(10);

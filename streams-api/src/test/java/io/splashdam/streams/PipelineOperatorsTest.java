@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests deduplication, rankings and calendar windows in the test driver, with the examples of docs/reference/operators.md. */
+/** Tests deduplication, rankings and calendar windows in the test driver, with the examples of docs/guides/dsl/README.md. */
 class PipelineOperatorsTest {
     private static final Serde<String> TEXT = Serdes.String();
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");

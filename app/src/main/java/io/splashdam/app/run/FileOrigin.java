@@ -26,7 +26,7 @@ class FileOrigin implements PipelineOrigin {
                             + " schemas have the same meaning as the options. app.NAME.class defines one of several applications,"
                             + " topic.NAME.partitions a topic, and source.NAME.type=files|log|jdbc|topic and"
                             + " sink.NAME.type=file|jdbc|http connectors. With connector.class instead of type, a connector is a"
-                            + " plugin of Kafka Connect. docs/reference/pipelines.md describes all keys.")
+                            + " plugin of Kafka Connect. docs/guides/pipelines.md describes all keys.")
     @Nullable
     String file;
 

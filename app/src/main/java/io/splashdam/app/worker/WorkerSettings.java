@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the user's settings of a worker, and adds our defaults, which docs/reference/kafka-connect.md explains. */
+/** Holds the user's settings of a worker, and adds our defaults, which docs/guides/kafka-connect.md explains. */
 public record WorkerSettings(Map<String, String> given) {
     public static final String DEFAULT_ADDRESS = "127.0.0.1:8083";
     public static final String DEFAULT_PLUGINS = "plugins";

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows a log file: {@code LogFiles.of(Path.of("access.log"))}. Each line is read once, also when the file is rotated or truncated
- * while the source runs, is paused or stopped. The limitations are listed in {@code docs/reference/connectors/source-log.md}. A rewritten file
+ * while the source runs, is paused or stopped. The limitations are listed in {@code docs/guides/files.md#logs}. A rewritten file
  * is read again from its beginning, which the summary of a pipeline reports. Use {@link DataFiles} for data that may be edited.
  *
  * <p>The source also follows a directory that is renamed, as from {@code logs} to {@code logs.old}, and created again.

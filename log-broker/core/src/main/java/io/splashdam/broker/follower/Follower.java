@@ -142,7 +142,7 @@ final class Follower {
         return damage.isOutdated()
                 ? new Retry("the leader cannot read offset " + partition.flushedEnd() + ", and the *.aside files in "
                         + partition.log().directory() + " may contain deleted keys or aborted records; they are kept,"
-                        + " see docs/operating/repair.md")
+                        + " see docs/operating/backup.md#repair")
                 : new UseAside();
     }
 

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Hashes the code that determines the results of an application or a sink. An unchanged program has the same hash in
- * each run. docs/reference/topology-changes.md lists what is noticed. Thread-safe.
+ * each run. docs/guides/changes.md#keeping-the-state lists what is noticed. Thread-safe.
  *
  * <p>The hash ignores the code of other applications, and the compiler's options {@code -g} and {@code -parameters}.
  * Another version of the compiler can change it, for example for a {@code switch} over an enum.

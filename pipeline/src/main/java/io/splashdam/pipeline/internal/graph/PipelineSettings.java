@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the keys of a pipeline by their owners, before any class is loaded. docs/reference/pipelines.md describes them.
+ * Holds the keys of a pipeline by their owners, before any class is loaded. docs/guides/pipelines.md describes them.
  *
  * @param classpath jars and directories that contain the applications
  * @param embedded data directory of a broker in this process, or null

@@ -44,7 +44,7 @@ public final class RegistryClient implements Registry {
     private record Fetched(ParsedSchema schema, int chars) {}
 
     /**
-     * Creates a client without sending a request. docs/reference/schemas.md lists the settings.
+     * Creates a client without sending a request. docs/guides/schemas.md lists the settings.
      *
      * @param isRetried returns false to give up before the timeout
      * @throws org.apache.kafka.common.config.ConfigException if a setting is invalid

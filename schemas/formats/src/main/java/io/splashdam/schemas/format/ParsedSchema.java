@@ -69,7 +69,7 @@ public interface ParsedSchema {
      */
     String toJson(ByteBuffer payload);
 
-    /** Returns a payload like {@link #toJson}, but in the form for the columns of a table that docs/reference/schemas.md describes. */
+    /** Returns a payload like {@link #toJson}, but in the form for the columns of a table that docs/guides/schemas.md describes. */
     default String toRow(ByteBuffer payload) {
         return toJson(payload);
     }

@@ -119,7 +119,7 @@ final class TopicWatch implements AutoCloseable {
         plan.execution()
                 .findings()
                 .forEach(warning ->
-                        log.warn("Application {}: {} (docs/reference/time.md)", config.applicationId(), warning));
+                        log.warn("Application {}: {} (docs/guides/time.md)", config.applicationId(), warning));
         ThreadPlan threads = plan.execution().threads();
         if (threads.hasIdleThreads() && !logClient.hasGroups()) {
             log.warn("Application {}: {} See docs/operating/scaling.md", config.applicationId(), threads.explain());

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the remedies for the conflicts of a topology. It proposes a pairing or a confirmation only if the next start
- * then succeeds. docs/reference/topology-changes.md has the other ways.
+ * then succeeds. docs/guides/changes.md#keeping-the-state has the other ways.
  *
  * @param allowed the entries of {@code state.changes.allow}
  */

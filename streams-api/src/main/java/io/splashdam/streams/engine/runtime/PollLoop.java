@@ -173,7 +173,7 @@ final class PollLoop {
             hasWarned = true;
             log.warn(
                     "Commits wait for the calls of mapAsync, because {}. Until that changes, keep the"
-                            + " time of all attempts of a call below transaction.timeout.ms; see docs/reference/operators.md",
+                            + " time of all attempts of a call below transaction.timeout.ms; see docs/guides/dsl/services.md#slow-calls",
                     committer.commitObstacle());
         }
     }

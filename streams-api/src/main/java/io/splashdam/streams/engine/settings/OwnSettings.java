@@ -26,11 +26,11 @@ final class OwnSettings extends SettingTable {
         in(Scope.APPLICATION);
         define("application.discovery", Type.BOOLEAN, !Profile.isKafkaStreams())
                 .means(
-                        "Lets separately started applications [find each other](../guides/chains.md), and adds the header `_sd` to"
+                        "Lets separately started applications [find each other](../guides/time.md#chains-of-applications), and adds the header `_sd` to"
                                 + " some output records. It is off in the jar that replaces Kafka Streams.");
         define("backfill", Type.BOOLEAN, false)
                 .means(
-                        "Only the end of the input closes windows. Use it while a producer [writes unsorted history](../guides/late-records.md#backfill).");
+                        "Only the end of the input closes windows. Use it while a producer [writes unsorted history](../guides/time.md#backfill).");
         define("commit.idle.interval.ms", Type.LONG, -1L, atLeast(-1))
                 .means("The time between commits when all input has been read. With -1 it is a given"
                         + " `commit.interval.ms`. Otherwise an application that runs exactly once has 0 on a single embedded node and 10"
@@ -53,7 +53,7 @@ final class OwnSettings extends SettingTable {
                                 + " most an eighth of the heap.");
         define("late.records.max.percent", Type.DOUBLE, 1.0, ConfigDef.Range.between(0, 100))
                 .means(
-                        "If an operator drops a greater share of its records as [late](../guides/late-records.md), the console shows a finding,"
+                        "If an operator drops a greater share of its records as [late](../guides/time.md#late-records), the console shows a finding,"
                                 + " and `run` fails.");
         define("late.records.wait.ms", Type.LONG, InputWait.AUTOMATIC, atLeast(-1))
                 .means(
@@ -62,7 +62,7 @@ final class OwnSettings extends SettingTable {
                                 + " With 0, only the grace period decides, also in a backlog. The test driver has 0.");
         define("ordered.topics", Type.LIST, "")
                 .means(
-                        "Output topics that keep the [exact order](../guides/chains.md#declared-writers) for separately started applications."
+                        "Output topics that keep the [exact order](../guides/time.md#declared-writers) for separately started applications."
                                 + " These name this application in `upstream.applications`.");
         define(
                         "offset.metadata.max.bytes",
@@ -78,7 +78,7 @@ final class OwnSettings extends SettingTable {
                                 + " before it overtakes their records, which can then be late. With -1 there is no limit.");
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
                 .means(
-                        "What happens if a [changed topology](../guides/changing-a-topology.md) would lose or mix state: `fail`"
+                        "What happens if a [changed topology](../guides/changes.md) would lose or mix state: `fail`"
                                 + " refuses the start, and `warn` logs the differences. The jar that replaces Kafka Streams warns.");
         define("state.changes.allow", Type.LIST, "")
                 .means("Allows stores to start empty, to be given up, or to keep their data despite a change. A refused"
@@ -98,7 +98,7 @@ final class OwnSettings extends SettingTable {
                         + " another name. A start proposes them if it cannot pair the stores by itself.");
         define("state.server.host.names", Type.LIST, "")
                 .means(
-                        "Further [host names](../operating/authorization.md#http-endpoints) under which clients may reach the HTTP ports.");
+                        "Further [host names](../operating/security.md#http-endpoints) under which clients may reach the HTTP ports.");
         define("state.server.login.required", Type.BOOLEAN, true)
                 .means("If false, queries over HTTP need no login although the broker has users.");
         define("tasks.follow.threads", Type.BOOLEAN, false)
@@ -108,13 +108,13 @@ final class OwnSettings extends SettingTable {
 
         define("timestamp.ahead.max.ms", Type.LONG, EngineConfig.DEFAULT_MAX_AHEAD_MS, atLeast(0))
                 .means(
-                        "A timestamp that is further ahead of the wall clock [advances no time](time.md#timestamps-in-the-future).");
+                        "A timestamp that is further ahead of the wall clock [advances no time](../guides/time.md#timestamps-in-the-future).");
         define("upstream.applications", Type.LIST, "")
                 .means("The ids of applications that are started separately, and whose `ordered.topics` this one reads."
                         + " Records wait while one of them has a backlog, so remove one that is gone for good.");
         define("windows.open.ms", Type.LONG, 0L, atLeast(0))
                 .means(
-                        "For how long after their end windows [stay open](../guides/late-records.md#windows-that-stay-open) if they"
+                        "For how long after their end windows [stay open](../guides/time.md#windows-that-stay-open) if they"
                                 + " have no grace period and only send updates. A pipeline sets it to `keep.input`, or else to no limit.");
 
         in(Scope.CLIENTS);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/operating/kubernetes.md. Each {@link Pod} is a plain process, and a hosts file replaces DNS. */
+/** Follows docs/operating/deploying.md#kubernetes. Each {@link Pod} is a plain process, and a hosts file replaces DNS. */
 @Tag("soak")
 class ManifestsIT {
     private static final Path CLUSTER = Path.of("../../app/distribution/src/container/cluster");

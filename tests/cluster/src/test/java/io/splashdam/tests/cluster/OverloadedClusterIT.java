@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Lets kcat write more than three nodes with default settings can take. See docs/reference/replication.md. */
+/** Lets kcat write more than three nodes with default settings can take. See docs/operating/cluster.md#failures. */
 class OverloadedClusterIT extends ClusterFixture {
     private static final TopicPartition LOAD = new TopicPartition("load", 0);
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /**
  * Upgrades three nodes one at a time under load, and two instances of an application. The nodes go back. The steps are those of
- * docs/operating/upgrades.md. Clients have default settings, except for the worker of the share group.
+ * docs/operating/install.md#upgrade. Clients have default settings, except for the worker of the share group.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The test uses several loopback addresses.")
 class UpgradeIT extends ClusterFixture {
