@@ -13,7 +13,7 @@ const isPage = file => /^(docs\/.*|[A-Z]+)\.md$/.test(file)
 function entries(text, folder) {
   const pages = [...text.matchAll(/\[([^\]]+)\]\((\w[^)#:]*\.md)\)/g)]
   return pages.filter(([, , link], i) => pages.findIndex(other => other[2] === link) === i).map(([, text, link]) => {
-    const page = path.posix.join(folder, link), hasPages = /guides\/.*README/.test(page)
+    const page = path.posix.join(folder, link), hasPages = /(guides|design)\/.*README/.test(page)
     return { text, link: `/${published(page)}`, ...hasPages && { collapsed: true, items: entries(read(page), path.dirname(page)) } }
   })
 }
@@ -66,7 +66,7 @@ export default {
     sidebar,
     search: {
       provider: 'local',
-      options: { _render: (text, env, markdown) => /^docs\/adr|^CHANGELOG/.test(env.relativePath) ? '' : markdown.render(text, env) }
+      options: { _render: (text, env, markdown) => /^docs\/internals\/design|^CHANGELOG/.test(env.relativePath) ? '' : markdown.render(text, env) }
     }
   }
 }

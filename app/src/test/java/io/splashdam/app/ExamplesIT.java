@@ -160,7 +160,7 @@ class ExamplesIT {
         try (var files = Files.walk(ROOT.resolve("docs"))) {
             return Stream.concat(Stream.of(ROOT.resolve("README.md")), files)
                     .filter(page -> page.toString().endsWith(".md"))
-                    .filter(page -> !page.toString().matches(".*/(adr|internals|node_modules)/.*"))
+                    .filter(page -> !page.toString().matches(".*/(internals|node_modules)/.*"))
                     .sorted()
                     .toList();
         }

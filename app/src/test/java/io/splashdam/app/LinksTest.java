@@ -55,13 +55,12 @@ class LinksTest {
     }
 
     @Test
-    void usersNeedNoDecisionRecordAndNoReadmeOfAModule() {
+    void usersNeedNoDesignNoteAndNoReadmeOfAModule() {
         List<Path> pages = files("README.md|docs/(start|guides|operating|reference)/.*\\.md")
                 .toList();
 
         assertThat(pages)
-                .filteredOn(page ->
-                        find("(\\bADRs?\\b|adr/)", prose(page)).findAny().isPresent())
+                .filteredOn(page -> prose(page).contains("internals/design"))
                 .isEmpty();
         assertThat(pages.stream().flatMap(LinksTest::links))
                 .filteredOn(link -> link.target.endsWith("README.md")
@@ -77,7 +76,7 @@ class LinksTest {
                 .map(Link::target)
                 .toList();
 
-        assertThat(files("docs/(?!adr).*/.*\\.md"))
+        assertThat(files("docs/.*/.*\\.md"))
                 .filteredOn(page -> !listed.contains(page))
                 .isEmpty();
     }
