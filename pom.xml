@@ -114,7 +114,7 @@
     <kafka.clients.3.version>3.9.2</kafka.clients.3.version>
     <kafka.clients.2.version>2.8.2</kafka.clients.2.version>
     <kafka.clients.oldest.version>2.1.1</kafka.clients.oldest.version>
-    <!-- Plugins use classes that kafka-clients 4.4 has moved (ADR 96). The next four have the versions of connect-runtime, or later patches. -->
+    <!-- Plugins use classes that kafka-clients 4.4 has moved (docs/internals/design/connectors.md). The next four have the versions of connect-runtime, or later patches. -->
     <kafka.connect.version>4.3.2</kafka.connect.version>
     <jersey.version>3.1.12</jersey.version>
     <jetty.version>12.0.42</jetty.version>
@@ -132,7 +132,7 @@
     <jackson.version>2.23.1</jackson.version>
     <jackson.annotations.version>2.23</jackson.annotations.version>
     <avro.version>1.12.2</avro.version>
-    <!-- Maps the data of Kafka Connect to Avro (ADR 119). Another major version could change the registered schemas. -->
+    <!-- Maps the data of Kafka Connect to Avro (docs/internals/design/schemas.md). Another major version could change the registered schemas. -->
     <apicurio.version>2.6.13.Final</apicurio.version>
     <protobuf.version>4.37.1</protobuf.version>
     <gson.version>2.15.0</gson.version>

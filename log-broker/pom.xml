@@ -19,7 +19,7 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <!-- Applications bring their own kafka-clients, so server and kraft ship Kafka's classes in another package (ADR 21). -->
+          <!-- Applications bring their own kafka-clients, so server and kraft ship Kafka's classes in another package (docs/internals/design/build.md). -->
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId>
           <executions><execution><phase>package</phase><goals><goal>shade</goal></goals></execution></executions>
           <configuration>

@@ -36,7 +36,7 @@
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
-    <!-- In `mvn test`, splashdam-kraft is not packaged yet, and lacks its copies of these jars (ADR 21). -->
+    <!-- In `mvn test`, splashdam-kraft is not packaged yet, and lacks its copies of these jars (docs/internals/design/build.md). -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><scope>test</scope></dependency>

@@ -32,7 +32,7 @@
             <configuration><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration>
           </execution>
           <execution>
-            <!-- The version of our converter (ADR 119). -->
+            <!-- The version of our converter (docs/internals/design/schemas.md). -->
             <id>registry</id>
             <phase>package</phase>
             <goals><goal>unpack</goal></goals>

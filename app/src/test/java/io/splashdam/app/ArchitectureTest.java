@@ -62,7 +62,7 @@ class ArchitectureTest {
     static final ArchRule theRelocatedKafkaIsTheServersOwn =
             noClasses().should().dependOnClassesThat().resideInAPackage("io.splashdam.shaded..");
 
-    /** Checks all modules on the class path. ADR 153 gives the reasons. */
+    /** Checks all modules on the class path. The reasons are in docs/internals/design/connectors.md. */
     @ArchTest
     static void onlyOneClassBuildsHttpClients(JavaClasses unused) {
         JavaClasses all = classesThatName("java/net/");

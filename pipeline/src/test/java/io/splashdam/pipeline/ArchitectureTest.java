@@ -22,7 +22,9 @@ class ArchitectureTest {
     private static final String ENGINE = "io.splashdam.streams.engine.";
     private static final int MAX_ENGINE_CLASSES = 40;
 
-    /** The classes of the engine that this module may use, with their nested types (ADR 225). */
+    /**
+     * The classes of the engine that this module may use, with their nested types (docs/internals/design/pipelines.md).
+     */
     private static final Set<String> ENGINE_CLASSES = Set.of(
             // The interface that the engine has for pipelines. Its package-info describes it.
             "pipeline.ApplicationTotals",
@@ -122,7 +124,7 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("io.splashdam.pipeline", "..command", "..savepoint")
             .should()
-            // A start rescales state that has got more threads (ADR 227).
+            // A start rescales state that has got more threads (docs/internals/design/exchange.md).
             .dependOnClassesThat(resideInAPackage("..savepoint").and(not(simpleName("RescaleForThreads"))));
 
     @ArchTest

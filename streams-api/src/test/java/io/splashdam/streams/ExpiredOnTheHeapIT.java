@@ -17,7 +17,10 @@ import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that no result changes when full caches drop their expired entries instead of writing them (ADR 111). */
+/**
+ * Checks that no result changes when full caches drop their expired entries instead of writing them
+ * (docs/internals/design/stores.md).
+ */
 class ExpiredOnTheHeapIT {
     private static final int RECORDS = 3_000;
 

@@ -44,7 +44,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Immutable values are converted only where they enter or leave the process (ADR 109). */
+/**
+ * Immutable values are converted only where they enter or leave the process (docs/internals/design/serialization.md).
+ */
 class KeptObjectsIT {
     private static final Serde<String> STRING = Serdes.String();
     private static final int RECORDS = 6_000;

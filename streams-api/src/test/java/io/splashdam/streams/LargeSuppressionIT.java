@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The buffer of {@code suppress} may be larger than the heap (ADR 176). */
+/** The buffer of {@code suppress} may be larger than the heap (docs/internals/design/operators.md). */
 class LargeSuppressionIT {
     private static final Duration SECOND = Duration.ofSeconds(1);
 

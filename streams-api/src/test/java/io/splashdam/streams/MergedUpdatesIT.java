@@ -30,7 +30,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A function that chooses a key sees each update of a table, but its topic gets only the last ones (ADR 164). */
+/**
+ * A function that chooses a key sees each update of a table, but its topic gets only the last ones
+ * (docs/internals/design/operators.md).
+ */
 class MergedUpdatesIT {
     private final Rig rig;
     private final AtomicInteger seen = new AtomicInteger();

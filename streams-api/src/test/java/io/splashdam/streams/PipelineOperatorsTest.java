@@ -120,7 +120,7 @@ class PipelineOperatorsTest {
                 .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
                 .count()
                 .topPerWindow(2, (key, count) -> "all", Comparator.naturalOrder(), Materialized.as("top"));
-        // A store with a cache keeps expired windows up to the size of that cache (ADR 66).
+        // A store with a cache keeps expired windows up to the size of that cache (docs/internals/design/stores.md).
         driver = new TopologyTestDriver(builder.build(), TEXT, TEXT, 0, TopologyTestDriver.NO_CACHE);
         for (int minute = 0; minute < 100; minute++) {
             pipe("k" + minute, "v", minute * 60_000L);

@@ -33,8 +33,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Each operator that forgets either gives the results of plain loops, or reports a late record (ADR 212). Sorted input is never
- * reported. The timestamps are multiples of ten minutes, so many of them lie exactly on the limit of a window.
+ * Each operator that forgets either gives the results of plain loops, or reports a late record
+ * (docs/internals/design/time.md). Sorted input is never reported. The timestamps are multiples of ten minutes, so many
+ * of them lie exactly on the limit of a window.
  */
 class ReleasedResultsIT {
     private static final long STEP_MS = 600_000;

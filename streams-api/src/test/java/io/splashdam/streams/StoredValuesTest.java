@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Verifies in whole topologies that a value behaves after a store as it did before, or is refused (ADR 180). */
+/**
+ * Verifies in whole topologies that a value behaves after a store as it did before, or is refused
+ * (docs/internals/design/serialization.md).
+ */
 class StoredValuesTest {
     private static final Serde<String> TEXT = Serdes.String();
     private static final Duration HOUR = Duration.ofHours(1);

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code suppress} keeps immutable values as objects, beside the bytes of an earlier update (ADR 168). */
+/**
+ * {@code suppress} keeps immutable values as objects, beside the bytes of an earlier update
+ * (docs/internals/design/serialization.md).
+ */
 @Timeout(120)
 class SuppressedObjectsIT {
     private static final Serde<String> TEXT = Serdes.String();

@@ -95,7 +95,10 @@ class WatermarkAppIT {
         }
     }
 
-    /** Most watermarks of a backlog are skipped (ADR 168). Each window has one record that is late by 1 ms. */
+    /**
+     * Most watermarks of a backlog are skipped (docs/internals/design/time.md). Each window has one record that is late
+     * by 1 ms.
+     */
     @ParameterizedTest
     @EnumSource(names = {"LOCAL", "PACKED"})
     void windowsOfABacklogCloseAtTheirExactTimes(ExchangeMode exchange) {

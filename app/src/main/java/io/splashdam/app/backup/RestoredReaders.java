@@ -22,8 +22,9 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Lets the applications that have read a deleted topic continue on its restored copy (ADR 186). Their offsets were deleted with
- * the topic, while their state and their results still contain the records. Used once.
+ * Lets the applications that have read a deleted topic continue on its restored copy
+ * (docs/internals/design/backups.md). Their offsets were deleted with the topic, while their state and their results
+ * still contain the records. Used once.
  *
  * <p>An application that had read a whole partition at the time of the backup continues at its end. Any other one may have
  * advanced since then, so it refuses to start until the user has set its offset.

@@ -27,7 +27,7 @@ record StoreNotations(StoreDefinition definition, UnaryOperator<Notation> schema
             "LongSerde", ByteFormat.LONG,
             "DoubleSerde", ByteFormat.DOUBLE);
 
-    /** Matches the tag of a declared type (ADR 150). */
+    /** Matches the tag of a declared type (docs/internals/design/serialization.md). */
     private static final Pattern TAG = Pattern.compile("\377(?:key of )?([\\w.$]{3,}):");
 
     private static final Map<String, Notation> BY_TAG =

@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartitionReplica;
 
 /** Makes a broker copy replicas again. It keeps their old segments until they are in sync. */
 record CopyAgain(Terminal terminal, boolean isJson, boolean execute, Admin admin, String bootstrap) {
-    /** The directory in AlterReplicaLogDirs that stands for a new copy (ADR 76). */
+    /** The directory in AlterReplicaLogDirs that stands for a new copy (docs/internals/design/damage.md). */
     private static final String PATH = "copy-again";
 
     /** A replica and the other in-sync replicas. {@code -o json} prints exactly these fields. */

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Implements {@code splashdam secure}, which prepares a data directory for TLS, logins and ACLs (ADR 32). */
+/**
+ * Implements {@code splashdam secure}, which prepares a data directory for TLS, logins and ACLs
+ * (docs/internals/design/security.md).
+ */
 @Command(
         name = "secure",
         description =

@@ -23,7 +23,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that a file is identified by its name and content, and not by its inode or time (ADR 131). */
+/**
+ * Checks that a file is identified by its name and content, and not by its inode or time
+ * (docs/internals/design/files.md).
+ */
 @DisabledOnOs(OS.WINDOWS)
 class CopiedFilesTest {
     /** Ways to replace {@code d/in} with a copy. A running source polls at each semicolon. */

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks a source that continues with another copy of its files (ADR 245). The link {@code data} leads to the disk of one machine. */
+/**
+ * Checks a source that continues with another copy of its files (docs/internals/design/files.md). The link {@code data}
+ * leads to the disk of one machine.
+ */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Symbolic links need a privilege.")
 class OtherMachineTest extends DataFilesFixture {
     private static final String TWO_SHOPS = "id,city\n1,Oslo\n2,Rome\n";

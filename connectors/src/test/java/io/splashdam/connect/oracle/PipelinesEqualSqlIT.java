@@ -10,7 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares random pipelines with SQL (ADR 175). {@code -Dsql.first=N -Dsql.seeds=N} selects the seeds of the soaks. */
+/**
+ * Compares random pipelines with SQL (docs/internals/design/time.md). {@code -Dsql.first=N -Dsql.seeds=N} selects the
+ * seeds of the soaks.
+ */
 @Timeout(600)
 class PipelinesEqualSqlIT {
     @TempDir

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Windows wait for a further file after the start of a service, and for a snapshot whose source does not continue (ADR 212). */
+/**
+ * Windows wait for a further file after the start of a service, and for a snapshot whose source does not continue
+ * (docs/internals/design/time.md).
+ */
 @Timeout(120)
 class AwaitedSnapshotsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);

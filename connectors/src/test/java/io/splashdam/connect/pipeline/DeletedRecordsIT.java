@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** A run fails if records were deleted before they were read, also if their reader has no offset that shows it (ADR 241). */
+/**
+ * A run fails if records were deleted before they were read, also if their reader has no offset that shows it
+ * (docs/internals/design/retention.md).
+ */
 class DeletedRecordsIT extends SavedStateFixture {
     private static final String LOSS = "records were deleted before they were read";
     private static final AtomicBoolean FAILS = new AtomicBoolean();

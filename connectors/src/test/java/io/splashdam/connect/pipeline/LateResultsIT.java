@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The second run gets a record that would have changed a result of the first one (ADR 212). An input such as {@code a@12:00} is an
- * order with the key a, and {@code a$12:10} is its payment.
+ * The second run gets a record that would have changed a result of the first one (docs/internals/design/time.md). An
+ * input such as {@code a@12:00} is an order with the key a, and {@code a$12:10} is its payment.
  */
 @Timeout(120)
 class LateResultsIT {

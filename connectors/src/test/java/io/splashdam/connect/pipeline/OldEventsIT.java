@@ -43,7 +43,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processes events of 2020 on Apache Kafka, whose retention compares their timestamps with its clock (ADR 241). */
+/**
+ * Processes events of 2020 on Apache Kafka, whose retention compares their timestamps with its clock
+ * (docs/internals/design/retention.md).
+ */
 @Tag("soak")
 @Timeout(180)
 class OldEventsIT {

@@ -62,7 +62,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that a part of a service that fails stops only itself, and that a user can let it continue (ADR 192). */
+/**
+ * Checks that a part of a service that fails stops only itself, and that a user can let it continue
+ * (docs/internals/design/errors.md).
+ */
 class PausedPartsIT {
     private static final Duration SOON = Duration.ofSeconds(30);
 

@@ -54,7 +54,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the first pipeline of the documentation with the orders of a year that are not sorted by time (ADR 177). */
+/**
+ * Runs the first pipeline of the documentation with the orders of a year that are not sorted by time
+ * (docs/internals/design/time.md).
+ */
 @Timeout(120)
 class UnsortedFilesIT {
     private static final int ORDERS = 5_840;

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lets files and tables forget, and checks that the log remembers (ADR 210). */
+/** Lets files and tables forget, and checks that the log remembers (docs/internals/design/recalculation.md). */
 @Timeout(180)
 class HistoryIT extends ShopFixture {
 

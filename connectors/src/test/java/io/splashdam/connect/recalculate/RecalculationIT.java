@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Edits a pipeline after its first run, as in the examples of ADR 184. */
+/** Edits a pipeline after its first run, and checks the next runs (docs/internals/design/recalculation.md). */
 @Timeout(120)
 class RecalculationIT extends ShopFixture {
     private static final Shop SPLIT = Shop.FIRST.withSplit(true).withLargeCents(600);

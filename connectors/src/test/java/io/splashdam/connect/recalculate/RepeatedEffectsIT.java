@@ -51,7 +51,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that an HTTP server gets each result once, whatever is recalculated (ADR 216). */
+/**
+ * Checks that an HTTP server gets each result once, whatever is recalculated (docs/internals/design/recalculation.md).
+ */
 @Timeout(120)
 class RepeatedEffectsIT {
     private static final Visits LONGER_GAP = new Visits(0, 10);

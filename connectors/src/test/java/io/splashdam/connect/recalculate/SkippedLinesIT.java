@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Skips a line that a source rejects, and lets the source read its file again (ADR 237). */
+/** Skips a line that a source rejects, and lets the source read its file again (docs/internals/design/errors.md). */
 @Timeout(120)
 class SkippedLinesIT extends ShopFixture {
     private static final Shop SHOP = Shop.FIRST;

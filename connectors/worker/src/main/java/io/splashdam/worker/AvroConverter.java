@@ -35,7 +35,8 @@ import org.apache.kafka.connect.storage.Converter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts keys or values of plugins to Avro in Confluent's wire format, and back (ADR 119). Each task has its own instances.
+ * Converts keys or values of plugins to Avro in Confluent's wire format, and back (docs/internals/design/schemas.md).
+ * Each task has its own instances.
  *
  * <p>If the registry is still away after the retries, the methods throw an {@link IOError}, which fails the task. With
  * {@code errors.tolerance=all}, Kafka Connect skips the record after any exception, even a retriable one.

@@ -1,6 +1,6 @@
 /**
  * Surrounds the distributed worker of Apache Kafka. These classes share a class loader with connect-runtime and its version
- * of kafka-clients (ADR 96).
+ * of kafka-clients (docs/internals/design/connectors.md).
  *
  * <pre>
  *   HostedWorker.open:   PluginScan ─► GuardedServer ─► Leftovers ─► DeclaredConnectors.validate

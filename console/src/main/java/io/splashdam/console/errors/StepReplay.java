@@ -19,7 +19,10 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Returns dead letters to the {@code retry} that has written them, through a topic that its tasks read (ADR 103). */
+/**
+ * Returns dead letters to the {@code retry} that has written them, through a topic that its tasks read
+ * (docs/internals/design/errors.md).
+ */
 final class StepReplay extends Replay {
     static final String TOPIC_SUFFIX = "-replay";
 

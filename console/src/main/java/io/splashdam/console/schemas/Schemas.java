@@ -58,7 +58,10 @@ public final class Schemas implements AutoCloseable {
         }
     }
 
-    /** Any node can replay the schemas (ADR 115), so one without a registry opens one on a loopback port. */
+    /**
+     * Any node can replay the schemas (docs/internals/design/schemas.md), so one without a registry opens one on a
+     * loopback port.
+     */
     private Map<String, String> ofCluster() throws IOException {
         SchemaRegistryFactory.Server server = broker.schemaRegistry();
         if (server == null) {

@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Looks into a step in all instances that run in a node, or in the process of this console (ADR 232). Thread-safe. */
+/**
+ * Looks into a step in all instances that run in a node, or in the process of this console
+ * (docs/internals/design/monitoring.md). Thread-safe.
+ */
 public final class StepRecords {
     private static final int MAX_ID_CHARS = 64;
 

@@ -15,8 +15,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Runs a second broker on a snapshot of a running single node (ADR 220). It reads the files of the snapshot on demand, and keeps
- * what it writes in memory, so the original never changes. It opens no listener. Thread-safe.
+ * Runs a second broker on a snapshot of a running single node (docs/internals/design/backups.md). It reads the files of
+ * the snapshot on demand, and keeps what it writes in memory, so the original never changes. It opens no listener.
+ * Thread-safe.
  */
 public final class ScratchCopy implements AutoCloseable {
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(60);

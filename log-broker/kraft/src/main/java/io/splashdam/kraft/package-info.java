@@ -1,5 +1,6 @@
 /**
- * Assembles the control plane of a cluster node from Apache Kafka's Raft client and controller (ADR 25).
+ * Assembles the control plane of a cluster node from Apache Kafka's Raft client and controller
+ * (docs/internals/design/cluster.md).
  *
  * <pre>
  *  formation ─► raft ─┬─► controller ◄── requests of brokers, voters and tools

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests partitions that share the fetch session of a follower with a busy one (ADR 93). */
+/** Tests partitions that share the fetch session of a follower with a busy one (docs/internals/design/cluster.md). */
 @Timeout(120)
 class IdlePartitionsIT {
     private static RackCluster cluster;

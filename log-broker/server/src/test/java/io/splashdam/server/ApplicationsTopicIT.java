@@ -28,7 +28,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Eve has the documented ACLs for her application "eve", which reads "orders" and writes "results" (ADR 191). */
+/**
+ * Eve has the documented ACLs for her application "eve", which reads "orders" and writes "results"
+ * (docs/internals/design/security.md).
+ */
 class ApplicationsTopicIT {
     private final AuthorizedBroker node = new AuthorizedBroker();
 

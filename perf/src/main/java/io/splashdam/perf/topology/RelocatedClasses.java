@@ -14,7 +14,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
-/** Copies the classes of the measured topologies, and makes the copies call Kafka Streams (ADR 52). */
+/**
+ * Copies the classes of the measured topologies, and makes the copies call Kafka Streams
+ * (docs/internals/design/benchmarks.md).
+ */
 final class RelocatedClasses {
     private static final List<String> PACKAGES = List.of("workload", "nexmark", "topology", "kafka");
     private static final String PERF = "io/splashdam/perf/";

@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** Admits the requests of the registry's port as the console does (ADR 108), and gives every error Confluent's form. Thread-safe. */
+/**
+ * Admits the requests of the registry's port as the console does (docs/internals/design/security.md), and gives every
+ * error Confluent's form. Thread-safe.
+ */
 record Port(Broker broker, HttpGuard guard, HttpQuotas quotas, Routes routes, String token) implements HttpHandler {
     private static final String CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 

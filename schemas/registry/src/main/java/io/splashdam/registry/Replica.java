@@ -24,9 +24,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link Catalog} of one node equal to the log, and changes the log without a leader (ADR 115). Each record names
- * the revision on which it was decided. If two nodes write for the same revision, all nodes apply the first record and
- * ignore the second, whose writer decides again. A repeated or delayed append is ignored for the same reason.
+ * Keeps the {@link Catalog} of one node equal to the log, and changes the log without a leader
+ * (docs/internals/design/schemas.md). Each record names the revision on which it was decided. If two nodes write for
+ * the same revision, all nodes apply the first record and ignore the second, whose writer decides again. A repeated or
+ * delayed append is ignored for the same reason.
  *
  * <p>Thread-safe. Replay changes a copy of the catalog, so a slow query delays neither replay nor other queries.
  *

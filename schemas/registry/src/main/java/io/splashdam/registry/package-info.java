@@ -1,5 +1,5 @@
 /**
- * A schema registry with Confluent's REST API, in the process of a broker (ADR 115).
+ * A schema registry with Confluent's REST API, in the process of a broker (docs/internals/design/schemas.md).
  *
  * <pre>
  *   HTTP ─► Port ─► Routes ─► Replica ─ decides with ─► Registration, Deletion, Configuration

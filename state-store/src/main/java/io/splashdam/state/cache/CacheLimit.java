@@ -3,7 +3,7 @@ package io.splashdam.state.cache;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how large the cache of one store may be (ADR 92).
+ * Decides how large the cache of one store may be (docs/internals/design/stores.md).
  *
  * <pre>
  *   uncommitted entries  ⊆  unwritten entries  ⊆  all entries

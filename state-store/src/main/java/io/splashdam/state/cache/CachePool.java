@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Divides a part of the heap among the caches that want to grow (ADR 92). If they want more than there is, the largest
- * ones get equal shares of what the others leave. It also limits the sum of their initial sizes (ADR 165).
+ * Divides a part of the heap among the caches that want to grow (docs/internals/design/stores.md). If they want more
+ * than there is, the largest ones get equal shares of what the others leave. It also limits the sum of their initial
+ * sizes.
  *
  * <p>Thread-safe. The lock is taken only when a cache changes its size.
  */

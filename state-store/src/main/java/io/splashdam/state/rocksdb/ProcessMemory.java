@@ -6,7 +6,7 @@ import com.sun.management.VMOption;
 import java.lang.management.ManagementFactory;
 
 /**
- * Derives the default of {@code state.memory} from the memory that a process may use (ADR 165).
+ * Derives the default of {@code state.memory} from the memory that a process may use (docs/internals/design/stores.md).
  *
  * @param totalBytes the limit of the container, the size of the machine, or {@code -XX:MaxRAM}
  */

@@ -211,7 +211,8 @@ public final class RocksBackend implements StateBackend {
         if (expected.losesSourceTopicOf(stored)
                 && spec.shape().equals(StoreShape.KEY_VALUE)
                 && expected.layout() == stored.layout()) {
-            // The input may have deleted some of the rows, so they stay for the new changelog (ADR 133).
+            // The input may have deleted some of the rows, so they stay for the new changelog
+            // (docs/internals/design/topology-changes.md).
             write.position(store, 0, inSyncMs[store]);
             write.apply();
         } else if (compatibility == StoreFormat.Compatibility.RESTORE_REQUIRED) {

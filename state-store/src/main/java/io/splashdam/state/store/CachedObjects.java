@@ -13,7 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the values of a {@link StoreCache} as objects, so that they need not be converted for each record (ADR 109).
+ * Holds the values of a {@link StoreCache} as objects, so that they need not be converted for each record
+ * (docs/internals/design/serialization.md).
  *
  * <p>An object that has been put is <i>pending</i> until its bytes are needed, at the latest at the commit. Its slot is
  * dirty and has the right timestamp, but the bytes behind that are outdated. Objects use only the memory that the bytes

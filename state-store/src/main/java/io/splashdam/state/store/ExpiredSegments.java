@@ -3,7 +3,7 @@ package io.splashdam.state.store;
 /**
  * Decides when a store with a cache deletes its expired segments: after it has grown by at least the size of the cache
  * since they expired. The cache of Kafka Streams returns expired entries until newer ones evict them, and applications
- * rely on that. The decision depends only on the writes, not on commits (ADR 66).
+ * rely on that. The decision depends only on the writes, not on commits (docs/internals/design/stores.md).
  *
  * <p>Owned by the task's thread.
  */

@@ -58,7 +58,7 @@ final class WriteBack {
 
     /**
      * Tries to make room in a window or session store without a write, so that entries that expire soon never reach the
-     * backend (ADR 111). All changes must have been committed, and all slots become invalid.
+     * backend (docs/internals/design/stores.md). All changes must have been committed, and all slots become invalid.
      *
      * @return false if the store still {@linkplain #needsWrite needs a write}
      */

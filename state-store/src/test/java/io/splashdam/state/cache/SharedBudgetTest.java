@@ -13,7 +13,7 @@ class SharedBudgetTest {
 
         CacheLimit second = new CacheLimit(size, true);
         assertThat(first.bytes()).isEqualTo(second.bytes()).isEqualTo(750);
-        // Results may depend on this limit (ADR 66).
+        // Results may depend on this limit (docs/internals/design/stores.md).
         assertThat(first.uncommittedBytes()).isEqualTo(1_000);
 
         second.close();

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that entries which expire on the heap do not reach the backend, and that no read notices it (ADR 111). */
+/**
+ * Checks that entries which expire on the heap do not reach the backend, and that no read notices it
+ * (docs/internals/design/stores.md).
+ */
 class ShortLivedEntriesTest {
     private static final byte[] KEY = {1};
     private static final byte[] VALUE = new byte[8];

@@ -171,7 +171,7 @@ final class EmbeddedLog implements LogClient {
 
     /**
      * Returns no pause for exactly-once processing. Its commit is one journal entry, which costs little more than the
-     * force that made the input durable (ADR 58).
+     * force that made the input durable (docs/internals/design/commits.md).
      */
     @Override
     public long idleCommitIntervalMs(ProcessingGuarantee guarantee, long busyIntervalMs) {

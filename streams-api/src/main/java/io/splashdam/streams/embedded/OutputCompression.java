@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compresses those batches for one topic that are worth it (ADR 197). Owned by its transaction. */
+/**
+ * Compresses those batches for one topic that are worth it (docs/internals/design/exchange.md). Owned by its
+ * transaction.
+ */
 final class OutputCompression {
     private static final Logger log = LoggerFactory.getLogger(Embedded.class);
 

@@ -10,7 +10,8 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the records of a writer. While one group is being appended, the next one accumulates (ADR 148).
+ * Sends the records of a writer. While one group is being appended, the next one accumulates
+ * (docs/internals/design/journal.md).
  *
  * <pre>
  *   add ─► open group ─ sender ─► appended groups ─ completer ─► futures and their callbacks

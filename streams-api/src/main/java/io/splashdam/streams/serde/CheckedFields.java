@@ -30,9 +30,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches the fields of a JSON object with those of its class (ADR 229). An unknown field is ignored, unless it {@linkplain
- * FieldNames fits the name} of a missing one. A missing field is like null, so a primitive one is refused if the reader has
- * {@code FAIL_ON_NULL_FOR_PRIMITIVES}. A field that occurs twice is always refused. Thread-safe.
+ * Matches the fields of a JSON object with those of its class (docs/internals/design/serialization.md). An unknown
+ * field is ignored, unless it {@linkplain FieldNames fits the name} of a missing one. A missing field is like null, so
+ * a primitive one is refused if the reader has {@code FAIL_ON_NULL_FOR_PRIMITIVES}. A field that occurs twice is always
+ * refused. Thread-safe.
  */
 // A mapper's deserializers are never serialized.
 @SuppressWarnings("serial")

@@ -24,8 +24,9 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the texts that sources give for columns of tables and files (ADR 181): JSON in a text for a nested record, a
- * collection or a map, PostgreSQL's arrays, hexadecimal digits after {@code \x} for bytes, and keys without quotes. Thread-safe.
+ * Reads the texts that sources give for columns of tables and files (docs/internals/design/serialization.md): JSON in a
+ * text for a nested record, a collection or a map, PostgreSQL's arrays, hexadecimal digits after {@code \x} for bytes,
+ * and keys without quotes. Thread-safe.
  */
 // A mapper's deserializers are never serialized.
 @SuppressWarnings("serial")

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a record of {@linkplain PlainValue scalars, records and lists} from {@linkplain PlainJsonCursor plain JSON}, without a parser of Jackson
- * (ADR 204). It either has the result of the default mapper, or it has none and leaves the JSON to that mapper. Thread-safe.
+ * Reads a record of {@linkplain PlainValue scalars, records and lists} from {@linkplain PlainJsonCursor plain JSON},
+ * without a parser of Jackson (docs/internals/design/serialization.md). It either has the result of the default mapper,
+ * or it has none and leaves the JSON to that mapper. Thread-safe.
  */
 final class PlainRecordReader {
     /** This is below Jackson's limits for the length of a name or a text. */

@@ -22,8 +22,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a record of scalars and other such records without a generator of Jackson (ADR 204). It either writes the bytes of the default mapper, or it
- * writes nothing and leaves the record to that mapper. Thread-safe.
+ * Writes a record of scalars and other such records without a generator of Jackson
+ * (docs/internals/design/serialization.md). It either writes the bytes of the default mapper, or it writes nothing and
+ * leaves the record to that mapper. Thread-safe.
  */
 final class PlainRecordWriter {
     /** The JSON of these classes is the result of {@code toString}. */

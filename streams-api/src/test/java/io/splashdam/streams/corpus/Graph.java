@@ -49,7 +49,10 @@ final class Graph {
         RECORDS,
         /** The last value of each key, because a table may merge its updates. */
         ROWS,
-        /** The same behind a new key (ADR 164). In addition, each record must be one that the driver writes. */
+        /**
+         * The same behind a new key (docs/internals/design/operators.md). In addition, each record must be one that the
+         * driver writes.
+         */
         UPDATES,
         /** The different keys and values of a topic that has the updates of a table among other records. */
         DISTINCT,

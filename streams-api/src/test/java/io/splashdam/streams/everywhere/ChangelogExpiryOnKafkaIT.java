@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Loads years-old events on Apache Kafka, whose search by time also finds the markers of transactions (ADR 83). */
+/**
+ * Loads years-old events on Apache Kafka, whose search by time also finds the markers of transactions
+ * (docs/internals/design/retention.md).
+ */
 @Tag("soak")
 class ChangelogExpiryOnKafkaIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -31,7 +31,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Over TCP, our topics accept event times in the future, and the error for any other topic has a remedy (ADR 178). */
+/**
+ * Over TCP, our topics accept event times in the future, and the error for any other topic has a remedy
+ * (docs/internals/design/time.md).
+ */
 class FutureEventTimesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Serde<String> TEXT = Serdes.String();

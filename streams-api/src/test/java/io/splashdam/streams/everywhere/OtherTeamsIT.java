@@ -46,7 +46,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A user with the documented ACLs cannot break the applications of others through the announcements (ADR 191). */
+/**
+ * A user with the documented ACLs cannot break the applications of others through the announcements
+ * (docs/internals/design/security.md).
+ */
 class OtherTeamsIT {
     private static final String ANNOUNCEMENTS = "__splashdam_applications";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -135,7 +135,8 @@ class SameEverywhereIT {
                 feed(producer, phase % 2 == 0 ? "right" : "left", phase, records / PHASES, random);
                 awaitProcessed(app, topology, config.applicationId(), logClient);
             }
-            // Offsets are committed with open calls (ADR 100), for which close waits only five seconds.
+            // Offsets are committed with open calls (docs/internals/design/operators.md), for which close waits only
+            // five seconds.
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
         }
         return read(bootstrap);

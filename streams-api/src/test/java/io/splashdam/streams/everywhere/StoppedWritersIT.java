@@ -37,7 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Readers continue after the orderly stop of a found writer, and its restart makes nothing late (ADR 178). */
+/**
+ * Readers continue after the orderly stop of a found writer, and its restart makes nothing late
+ * (docs/internals/design/time.md).
+ */
 @ParameterizedClass
 @EnumSource(names = {"EMBEDDED", "TCP"})
 class StoppedWritersIT {

@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests with HTTP/1.1, and follows no redirects (ADR 153). Thread-safe; each instance has a thread. */
+/**
+ * Sends requests with HTTP/1.1, and follows no redirects (docs/internals/design/connectors.md). Thread-safe; each
+ * instance has a thread.
+ */
 public final class HttpSender {
     private final HttpClient client;
 

@@ -128,7 +128,7 @@ public final class QueryPrograms {
             for (String store : List.of("table", "count", "window", "session")) {
                 addChangelog(driver, store, seen);
             }
-            // The DSL writes deletions without headers; see ADR 46.
+            // The DSL writes deletions without headers.
             seen.replaceAll(line -> line.replaceFirst(" deleted RecordHeaders.*", " deleted"));
             seen.add(driver.createOutputTopic("out", new StringDeserializer(), new StringDeserializer())
                     .readKeyValuesToList()

@@ -40,8 +40,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Passes generated records through stores, topics, sinks and sources (ADR 181). Each comes back equal, unless {@code
- * exceptions.txt} lists it. From the second seed on, each source also copies to another sink, so five seeds cover all pairs.
+ * Passes generated records through stores, topics, sinks and sources (docs/internals/design/serialization.md). Each
+ * comes back equal, unless {@code exceptions.txt} lists it. From the second seed on, each source also copies to another
+ * sink, so five seeds cover all pairs.
  */
 @Tag("scaled")
 class RecordMatrixIT {

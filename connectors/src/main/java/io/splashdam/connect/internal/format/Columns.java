@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The columns that all files of a directory share (ADR 154). Immutable.
+ * The columns that all files of a directory share (docs/internals/design/files.md). Immutable.
  *
  * <p>Each column has a list of the types that hold all its values so far, and a file gets the first of them. Values only
  * remove types from the list, so a row that was accepted can always be written. A list that ends with {@code json} is

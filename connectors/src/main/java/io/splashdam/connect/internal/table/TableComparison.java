@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one reading of a table with the previous one (ADR 158). Each row is a source partition, whose offset is a digest of
- * the row. Owned by the thread of the connector's task.
+ * Compares one reading of a table with the previous one (docs/internals/design/databases.md). Each row is a source
+ * partition, whose offset is a digest of the row. Owned by the thread of the connector's task.
  *
  * <p>A first scan finds the rows that are gone, and a second one writes the others if any have changed. Deletions thus
  * precede the rows that replace them, as a unique constraint in a target requires.

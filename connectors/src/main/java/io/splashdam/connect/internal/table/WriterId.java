@@ -11,8 +11,9 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the records of a source from those of other writers of its topic (ADR 217). The id is random, is one of the source
- * offsets, and begins the {@linkplain LineHeader#markOf mark} of each record. Owned by one thread.
+ * Tells the records of a source from those of other writers of its topic (docs/internals/design/files.md). The id is
+ * random, is one of the source offsets, and begins the {@linkplain LineHeader#markOf mark} of each record. Owned by one
+ * thread.
  */
 public final class WriterId {
     /** The source partition whose offset is the id. */

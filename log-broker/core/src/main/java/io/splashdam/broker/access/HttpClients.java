@@ -15,9 +15,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the connections of an HTTP port, and the memory for their bodies and responses, among its clients (ADR 108). At
- * a limit, the client with the most loses its oldest connection. Addresses are compared first, and then the logins of
- * an address. Logins need no verification for this, because only a user knows its password.
+ * Divides the connections of an HTTP port, and the memory for their bodies and responses, among its clients
+ * (docs/internals/design/security.md). At a limit, the client with the most loses its oldest connection. Addresses are
+ * compared first, and then the logins of an address. Logins need no verification for this, because only a user knows
+ * its password.
  *
  * <p>Synchronized, because the threads of a server share it.
  */

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides for every HTTP port whether a request is served (ADR 108). A port first calls {@link #checkSite}, which keeps
- * web pages out, and then {@link #checkLogin}. Thread-safe.
+ * Decides for every HTTP port whether a request is served (docs/internals/design/security.md). A port first calls
+ * {@link #checkSite}, which keeps web pages out, and then {@link #checkLogin}. Thread-safe.
  *
  * @param setting the setting with which users add host names, for messages
  * @param hostNames the names of the port, besides IP addresses, localhost and the name of this machine

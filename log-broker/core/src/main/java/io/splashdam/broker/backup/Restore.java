@@ -145,7 +145,10 @@ public final class Restore {
         new DiskLocation(data).force();
     }
 
-    /** Offsets after the backup are assigned again. The new id makes applications discard their stores (ADR 162). */
+    /**
+     * Offsets after the backup are assigned again. The new id makes applications discard their stores
+     * (docs/internals/design/backups.md).
+     */
     private void renewClusterId() throws IOException {
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);

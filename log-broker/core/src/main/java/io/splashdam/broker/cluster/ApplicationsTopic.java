@@ -4,7 +4,8 @@ import java.util.Map;
 
 /**
  * Defines the topic in which applications announce themselves (docs/internals/order.md#separate-applications), as far as brokers
- * and applications must agree on it (ADR 191). A key is the id of an application, which may be followed by a slash and more text.
+ * and applications must agree on it (docs/internals/design/security.md). A key is the id of an application, which may
+ * be followed by a slash and more text.
  */
 public final class ApplicationsTopic {
     public static final String NAME = "__splashdam_applications";

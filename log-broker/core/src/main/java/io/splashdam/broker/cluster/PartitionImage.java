@@ -12,9 +12,10 @@ import java.util.List;
  * @param partitionEpoch increases with each change of this object (KIP-497)
  * @param eligibleLeaders replicas outside the ISR that have all committed records (KIP-966)
  * @param lastKnownEligibleLeaders replicas that were eligible until they shut down uncleanly
- * @param asideReplicas replicas that have stepped aside, and that the controller does not elect (ADR 76)
+ * @param asideReplicas replicas that have stepped aside, and that the controller does not elect
+ *     (docs/internals/design/damage.md)
  * @param adding the replicas that a running reassignment adds
- * @param isRecovering whether the last election was unclean, and no leader has confirmed it yet (KIP-704, ADR 84)
+ * @param isRecovering whether the last election was unclean, and no leader has confirmed it yet (KIP-704)
  */
 public record PartitionImage(
         List<Integer> replicas,

@@ -5,9 +5,11 @@ package io.splashdam.broker.compaction;
  *
  * @param earliestNowMs the earliest that the current time can be; delete horizons up to it have passed
  * @param latestNowMs the latest that the current time can be; new delete horizons are counted from it
- * @param keptFrom all from this offset on are kept, because another replica may need them (ADR 77)
- * @param unreadFrom tombstones from this offset on are kept, because an application has not read them (ADR 129)
- * @param isFullyReplicated true if all replicas are in sync. Commit markers then need no delete horizon (ADR 130)
+ * @param keptFrom all from this offset on are kept, because another replica may need them
+ *     (docs/internals/design/damage.md)
+ * @param unreadFrom tombstones from this offset on are kept, because an application has not read them
+ *     (docs/internals/design/retention.md)
+ * @param isFullyReplicated true if all replicas are in sync. Commit markers then need no delete horizon
  */
 public record Expiry(long earliestNowMs, long latestNowMs, long keptFrom, long unreadFrom, boolean isFullyReplicated) {
     /** Returns Kafka's rule, in which only the delete horizons count. */

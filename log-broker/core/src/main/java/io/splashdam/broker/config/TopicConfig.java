@@ -93,7 +93,7 @@ public final class TopicConfig {
 
     /**
      * Returns the {@code min.insync.replicas} of a cluster that this node founds. Unless it is set, it is 2, so that a
-     * replicated partition never has an acknowledged record on one machine only (ADR 78).
+     * replicated partition never has an acknowledged record on one machine only (docs/internals/design/cluster.md).
      */
     public static int minInSyncReplicasOfNewCluster(BrokerConfig broker) {
         return broker.settings().isGiven(TopicSettings.MIN_INSYNC_REPLICAS) ? minInSyncReplicas(broker, Map.of()) : 2;

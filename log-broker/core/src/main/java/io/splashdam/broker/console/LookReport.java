@@ -4,7 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the records that have entered and left one step of one instance since a look has begun (ADR 232).
+ * Holds the records that have entered and left one step of one instance since a look has begun
+ * (docs/internals/design/monitoring.md).
  *
  * @param host the process, as in {@link InstanceReport#host}
  * @param node the {@link StepReport#node} of the step

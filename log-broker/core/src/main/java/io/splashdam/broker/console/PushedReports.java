@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Holds the reports that one client pushes to a broker. They travel as a tag of a metric of KIP-714, whose values can only be
- * numbers (ADR 87).
+ * numbers (docs/internals/design/monitoring.md).
  */
 public record PushedReports(List<InstanceReport> instances, List<ConnectorReport> connectors) {
     /** The group of the metrics. */

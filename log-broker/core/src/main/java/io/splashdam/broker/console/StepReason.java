@@ -2,7 +2,10 @@ package io.splashdam.broker.console;
 
 import java.util.Locale;
 
-/** Lists why records that have reached a step are not among its output, or not in the usual form (ADR 193). */
+/**
+ * Lists why records that have reached a step are not among its output, or not in the usual form
+ * (docs/internals/design/monitoring.md).
+ */
 public enum StepReason {
     FILTERED("filtered out"),
     DUPLICATE("already seen"),

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds the totals of one call of the DSL. {@code in + added} equals {@code out} plus the sum of {@code reasons} (ADR 193).
+ * Holds the totals of one call of the DSL. {@code in + added} equals {@code out} plus the sum of {@code reasons}
+ * (docs/internals/design/monitoring.md).
  *
  * @param node the name of the node that does the work of the step
  * @param name the method, followed by the topic or the name that the application has given, such as {@code count visits}

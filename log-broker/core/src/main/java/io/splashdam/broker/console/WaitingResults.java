@@ -4,7 +4,8 @@ import java.time.Instant;
 import java.util.Locale;
 
 /**
- * Describes the results that an operator forwards only when event time has advanced (ADR 176).
+ * Describes the results that an operator forwards only when event time has advanced
+ * (docs/internals/design/operators.md).
  *
  * @param hasMore true if counting has stopped at a limit, so that more than {@code count} results wait
  * @param timeMs the event time that releases the first of the counted results

@@ -26,7 +26,7 @@ public final class WindowedKeys {
     private static final long MAX_TIME_MS =
             Instant.parse("2200-01-01T00:00:00Z").toEpochMilli();
 
-    /** Matches the tag of a declared type (ADR 150). */
+    /** Matches the tag of a declared type (docs/internals/design/serialization.md). */
     private static final Pattern TAG = Pattern.compile("\377(?:key of )?[\\w.$]{3,}:");
 
     private WindowedKeys() {}

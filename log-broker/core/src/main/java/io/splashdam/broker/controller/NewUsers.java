@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads and writes the file with the users that a broker creates at its next start. It is how a cluster gets its first
  * administrator. Each line takes effect once ({@link ImportedUsers}), even if the file is read-only or is copied again. A
- * password that is changed later, or a user who is deleted, therefore does not come back (ADR 190).
+ * password that is changed later, or a user who is deleted, therefore does not come back
+ * (docs/internals/design/security.md).
  *
  * <pre>
  *  one line per credential:   MECHANISM ITERATIONS SALT HASH USER      (salt and hash in Base64)

@@ -27,7 +27,8 @@ public final class StoredMetadata {
     }
 
     private static ClusterImage ofOneNode(ClusterImage cluster) {
-        // The leader epoch of a single node counts its starts (ADR 3), and must exceed those in the logs.
+        // The leader epoch of a single node counts its starts (docs/internals/design/journal.md), and must exceed those
+        // in the logs.
         ClusterImage single = cluster.withStartCount(cluster.topics().stream()
                 .flatMap(topic -> topic.assignment().stream())
                 .mapToInt(PartitionImage::leaderEpoch)

@@ -155,7 +155,10 @@ final class Follower {
         partition.log().deletions().onCopy(0, false);
     }
 
-    /** Replaces an action that may pass over a tombstone or a marker for one of this replica's records (ADR 105). */
+    /**
+     * Replaces an action that may pass over a tombstone or a marker for one of this replica's records
+     * (docs/internals/design/damage.md).
+     */
     private Action checkGaps(Action action, Deletions leaders, long nowMs) {
         long end = partition.flushedEnd();
         long gapsEnd = 0;

@@ -4,7 +4,7 @@ import io.splashdam.broker.replication.InSyncReplicas;
 
 /**
  * Tracks whether a follower has copied some records from one leader without an interruption. That leader keeps the
- * tombstones and transaction markers that refer to them (ADR 77). Not thread-safe.
+ * tombstones and transaction markers that refer to them (docs/internals/design/damage.md). Not thread-safe.
  */
 final class FullCopy {
     /** The margin covers clocks that run at different speeds. */

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * previous one are flushed, because its offsets acknowledge them. A replica is dropped when its partition is closed.
  *
  * <p>Idle replicas keep their positions. They are visited when the leader has news for them, when the metadata changes,
- * and once in each {@code replica.fetch.wait.max.ms} (ADR 93).
+ * and once in each {@code replica.fetch.wait.max.ms} (docs/internals/design/cluster.md).
  *
  * <p>Methods are synchronized, because network threads, the ring and the scheduler call them in turns. None blocks.
  */

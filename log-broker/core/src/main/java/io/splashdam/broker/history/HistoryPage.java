@@ -5,8 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * One file of the state-change log, as it is sent in a tagged field of DescribeLogDirs (ADR 30). The request has a page without
- * text, and the response has the first file with at least that number, or {@link #END}. Immutable.
+ * One file of the state-change log, as it is sent in a tagged field of DescribeLogDirs
+ * (docs/internals/design/cluster.md). The request has a page without text, and the response has the first file with at
+ * least that number, or {@link #END}. Immutable.
  */
 public record HistoryPage(long number, String text) {
     /** The tag of the field (KIP-482). Kafka numbers its own tags from 0, and ignores unknown ones. */

@@ -12,8 +12,9 @@ import java.util.function.ToLongFunction;
 
 /**
  * Chooses the transactional ids of a shard that expire early, because their user has a {@link Budget#surplus}
- * (ADR 107). A name is abandoned if it is idle, was used for less than an hour, and has many such successors in its {@link
- * NameSeries}. Those with the most successors go first, so a program that churns names loses its own.
+ * (docs/internals/design/limits.md). A name is abandoned if it is idle, was used for less than an hour, and has many
+ * such successors in its {@link NameSeries}. Those with the most successors go first, so a program that churns names
+ * loses its own.
  *
  * <p>All inputs are in the log, so a restart or a failover changes nothing. Owned by the thread of the ledger.
  */

@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits one kind of state, so that each user leaves room for the others (ADR 81). It counts what exists and decides
- * what may be added. It evicts nothing, but says how much abandoned state should expire early: see {@link #surplus}.
+ * Limits one kind of state, so that each user leaves room for the others (docs/internals/design/limits.md). It counts
+ * what exists and decides what may be added. It evicts nothing, but says how much abandoned state should expire early:
+ * see {@link #surplus}.
  *
  * <p>A user may take three quarters of what the others have left. State without an owner may be anyone's, so it counts
  * as that of the requesting user. Otherwise each restart and each replica would give a user a new share. A user who
@@ -88,7 +89,8 @@ public final class Budget {
 
     /**
      * Returns the fraction of the owner's state that is above half of what the others have left. So much of it expires
-     * early, if it is abandoned (ADR 107). Returns 0 for a small user, whatever the others hold.
+     * early, if it is abandoned (docs/internals/design/limits.md). Returns 0 for a small user, whatever the others
+     * hold.
      */
     synchronized double surplus(Owner owner, boolean alsoInWhole) {
         if (amountOf(owner) <= limit / SMALL_USERS) {

@@ -1,8 +1,8 @@
 package io.splashdam.broker.limit;
 
 /**
- * Defines the rule by which state, memory and connections are divided (ADRs 81 and 82): a client may hold a fraction of
- * what the others have left, or a small minimum if that is more.
+ * Defines the rule by which state, memory and connections are divided (docs/internals/design/limits.md): a client may
+ * hold a fraction of what the others have left, or a small minimum if that is more.
  */
 public enum Share {
     HALF(8),

@@ -1,7 +1,8 @@
 package io.splashdam.broker.log;
 
 /**
- * Describes what compaction has done with the tombstones and transaction markers of a log (ADR 105).
+ * Describes what compaction has done with the tombstones and transaction markers of a log
+ * (docs/internals/design/damage.md).
  *
  * @param expiredTo none at or above this offset has been removed because of {@code delete.retention.ms}
  * @param appliedTo the log has no record that a tombstone below this offset deletes

@@ -26,7 +26,10 @@ public final class LogAppender {
      */
     static final int SNAPSHOT_INTERVAL_BYTES = 64 << 20;
 
-    /** For this long, written batches are sent from the page cache without being read first (ADR 75). */
+    /**
+     * For this long, written batches are sent from the page cache without being read first
+     * (docs/internals/design/damage.md).
+     */
     private static final long FRESH_MS = 1_000;
 
     /**
@@ -257,7 +260,10 @@ public final class LogAppender {
         return log.end().segment();
     }
 
-    /** The active segment is never compacted. In a log of state, it therefore stays small compared with the log (ADR 130). */
+    /**
+     * The active segment is never compacted. In a log of state, it therefore stays small compared with the log
+     * (docs/internals/design/retention.md).
+     */
     private boolean delaysCompaction(Segment active) {
         return log.config().compact()
                 && active.sizeBytes() > MIN_STATE_SEGMENT_BYTES

@@ -22,7 +22,7 @@ import io.splashdam.broker.log.segment.SegmentLimits;
  * @param delete whether {@code cleanup.policy} contains {@code delete}
  * @param compaction the settings of the log cleaner, used only if {@code compact} is set
  * @param hasEventTimes whether the topic itself has an unlimited {@code message.timestamp.after.max.ms}. Its timestamps then
- *     come from the data, and do not tell when a record was written (ADR 186)
+ *     come from the data, and do not tell when a record was written (docs/internals/design/retention.md)
  */
 public record LogConfig(
         Durability durability,

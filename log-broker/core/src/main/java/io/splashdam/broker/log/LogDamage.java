@@ -12,7 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds what is known about the damage of one log. In a cluster it is kept in the file {@code damage} (ADR 76).
+ * Holds what is known about the damage of one log. In a cluster it is kept in the file {@code damage}
+ * (docs/internals/design/damage.md).
  *
  * <pre>
  *  sound ─ report ─► damaged ─ segments are set aside ─► incomplete ─ in sync again ─► sound
@@ -96,8 +97,9 @@ public final class LogDamage {
     }
 
     /**
-     * Reports that the log may contain records whose tombstones or markers it will never get (ADR 77). It is repaired
-     * like one that is damaged from its start. No disk has failed, so there is no warning.
+     * Reports that the log may contain records whose tombstones or markers it will never get
+     * (docs/internals/design/damage.md). It is repaired like one that is damaged from its start. No disk has failed, so
+     * there is no warning.
      */
     public synchronized void reportOutdated(long startOffset) {
         state = new State(
@@ -121,8 +123,8 @@ public final class LogDamage {
     }
 
     /**
-     * Records that the replica must not lead, although no damage is known (ADR 84). Returns when the file is on the
-     * disk.
+     * Records that the replica must not lead, although no damage is known (docs/internals/design/damage.md). Returns
+     * when the file is on the disk.
      */
     public void reportBehind() throws IOException {
         synchronized (this) {

@@ -16,9 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the time to everything that deletes by age, so that a wrong wall clock deletes nothing early (ADR 78). It compares
- * the wall clock with the time that has passed since the start, and in a cluster with the clocks of other brokers. If they
- * disagree, data expires by the earlier time and is stamped with the later one. Thread-safe.
+ * Tells the time to everything that deletes by age, so that a wrong wall clock deletes nothing early
+ * (docs/internals/design/cluster.md). It compares the wall clock with the time that has passed since the start, and in
+ * a cluster with the clocks of other brokers. If they disagree, data expires by the earlier time and is stamped with
+ * the later one. Thread-safe.
  *
  * <p>A clock is described by its origin: its reading minus that of this node's monotonic clock.
  */

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Applies retention when a single node stops, because a short run never reaches a periodic check (ADR 145). Only logs
- * that have grown are affected, and they keep unread and recently written records. Used by the thread that stops the
- * broker.
+ * Applies retention when a single node stops, because a short run never reaches a periodic check
+ * (docs/internals/design/retention.md). Only logs that have grown are affected, and they keep unread and recently
+ * written records. Used by the thread that stops the broker.
  */
 public final class ShutdownRetention implements AutoCloseable {
     /** Results with old timestamps can be examined for this long after their run. */

@@ -14,10 +14,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slows producers to the rate of the replicas that they wait for (ADR 104). A request waits before its append while the
- * {@link ReplicationWindow} of one of its partitions is full. Appends that wait for the same replicas share a window.
- * Appends with {@code acks=1} use the window of the leader's disk, and then a wider one until enough replicas have them.
- * Each connection has at most one waiting request, and the connections get equal shares of the bytes.
+ * Slows producers to the rate of the replicas that they wait for (docs/internals/design/cluster.md). A request waits
+ * before its append while the {@link ReplicationWindow} of one of its partitions is full. Appends that wait for the
+ * same replicas share a window. Appends with {@code acks=1} use the window of the leader's disk, and then a wider one
+ * until enough replicas have them. Each connection has at most one waiting request, and the connections get equal
+ * shares of the bytes.
  *
  * <p>Methods are synchronized, because the fetches of followers make room on any thread. No method takes the lock of a
  * {@link Leadership}.

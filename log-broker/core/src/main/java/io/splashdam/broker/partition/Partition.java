@@ -155,8 +155,9 @@ public final class Partition {
     }
 
     /**
-     * Returns the offset from which a cleaning that starts now must keep tombstones and transaction markers (ADR 77). A
-     * follower may have copied the records that they refer to, or may still copy those that have not been cleaned yet.
+     * Returns the offset from which a cleaning that starts now must keep tombstones and transaction markers
+     * (docs/internals/design/damage.md). A follower may have copied the records that they refer to, or may still copy
+     * those that have not been cleaned yet.
      */
     public long deletionsKeptFrom() {
         if (!isReplicated) {

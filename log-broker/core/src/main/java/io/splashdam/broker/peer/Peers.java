@@ -25,13 +25,22 @@ public interface Peers extends TransactionPeers, SharePeers, AutoCloseable {
     /** The tagged field of OffsetForLeaderEpoch that asks for a {@link ReplicaLog}. */
     int REPLICA_LOG_TAG = 21_317;
 
-    /** The tagged field of DescribeLogDirs with a call between web consoles, and with its response (ADR 86). */
+    /**
+     * The tagged field of DescribeLogDirs with a call between web consoles, and with its response
+     * (docs/internals/design/monitoring.md).
+     */
     int CONSOLE_TAG = 21_318;
 
-    /** The tagged field of a partition in a Fetch response that has the two offsets of its deletions (ADR 105). */
+    /**
+     * The tagged field of a partition in a Fetch response that has the two offsets of its deletions
+     * (docs/internals/design/damage.md).
+     */
     int DELETIONS_TAG = 21_319;
 
-    /** The tagged field of ListGroups for {@link #lowestPermanentOffset}, and for its response (ADR 172). */
+    /**
+     * The tagged field of ListGroups for {@link #lowestPermanentOffset}, and for its response
+     * (docs/internals/design/retention.md).
+     */
     int READERS_TAG = 21_322;
 
     /**

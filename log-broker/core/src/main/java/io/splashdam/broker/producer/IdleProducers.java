@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Removes the abandoned transactional producers of a partition, oldest first, as far as their user has a {@link Budget#surplus} (ADR
- * 107). Idle times start again when a partition is loaded, because its producers may have waited for it.
+ * Removes the abandoned transactional producers of a partition, oldest first, as far as their user has a
+ * {@link Budget#surplus} (docs/internals/design/limits.md). Idle times start again when a partition is loaded, because
+ * its producers may have waited for it.
  *
  * <p>Other producers stay, because some clients retry a batch without a time limit, which would then be written twice.
  */

@@ -16,7 +16,10 @@ import java.io.IOException;
 final class ZstdCodec implements Codec {
     private static final int LEVEL = 3;
 
-    /** For batches of JSON and of changelogs, this level is faster and its results are no larger (ADR 205). */
+    /**
+     * For batches of JSON and of changelogs, this level is faster and its results are no larger
+     * (docs/internals/design/exchange.md).
+     */
     private static final int QUICK_LEVEL = 1;
 
     /** The number of pooled contexts of each kind. A compression context holds about 1 MB of native memory. */

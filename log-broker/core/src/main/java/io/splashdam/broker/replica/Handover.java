@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a broker step aside while a thread is dead or stuck, or while its followers cannot reach it (ADR 80). Owned by
- * the supervisor's thread. It takes no lock that a stuck thread could hold.
+ * Makes a broker step aside while a thread is dead or stuck, or while its followers cannot reach it
+ * (docs/internals/design/cluster.md). Owned by the supervisor's thread. It takes no lock that a stuck thread could
+ * hold.
  */
 public final class Handover implements Supervisor.Listener {
     public static final String UNREACHABLE_REMEDY =

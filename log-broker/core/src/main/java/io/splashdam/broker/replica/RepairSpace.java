@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Keeps repairs from filling the disk (ADR 105). A segment that was set aside is deleted when the copy has passed it.
- * If the space gets short all the same, the other ones are deleted too, or the copy waits if they may be needed.
- * They are not needed if two other replicas are in sync. A repair never uses the last 5 % of the disk, or the last GiB
- * of a larger disk.
+ * Keeps repairs from filling the disk (docs/internals/design/damage.md). A segment that was set aside is deleted when
+ * the copy has passed it. If the space gets short all the same, the other ones are deleted too, or the copy waits if
+ * they may be needed. They are not needed if two other replicas are in sync. A repair never uses the last 5 % of the
+ * disk, or the last GiB of a larger disk.
  *
  * <p>Fetchers call {@link #tryTake}, so the lock of this object is never held while the disk is used.
  */

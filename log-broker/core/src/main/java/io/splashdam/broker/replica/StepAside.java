@@ -23,8 +23,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes replicas that are damaged or hindered out of the in-sync replicas and the elections, and brings them back (ADR
- * 76).
+ * Takes replicas that are damaged or hindered out of the in-sync replicas and the elections, and brings them back
+ * (docs/internals/design/damage.md).
  *
  * <p>Thread-safe. It uses neither the disk, nor the ring, nor the lock of {@link Replication}, so it works while those
  * hang. For the same reason its scheduler must not run anything else.

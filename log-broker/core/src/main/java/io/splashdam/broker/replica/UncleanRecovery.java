@@ -31,8 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes a partition without an eligible leader to the replica with the most records (ADR 84). The controller cannot be
- * told whom to elect, so the replica that it elects adds its successor to the ISR, and steps aside.
+ * Passes a partition without an eligible leader to the replica with the most records (docs/internals/design/damage.md).
+ * The controller cannot be told whom to elect, so the replica that it elects adds its successor to the ISR, and steps
+ * aside.
  *
  * <pre>
  *  elected uncleanly ──────► compares the logs ─► none is ahead ─────────────────────► leads

@@ -5,8 +5,8 @@ import io.splashdam.broker.cluster.PartitionImage;
 import java.util.List;
 
 /**
- * Decides whether a replica steps aside or returns (ADR 76). It compares the metadata with the condition of the
- * replica, so requests that were lost, delayed or based on old metadata are corrected by later ones.
+ * Decides whether a replica steps aside or returns (docs/internals/design/damage.md). It compares the metadata with the
+ * condition of the replica, so requests that were lost, delayed or based on old metadata are corrected by later ones.
  *
  * @param self the id of this broker
  * @param state the partition
@@ -25,7 +25,7 @@ public record AsideRules(int self, PartitionImage state, InSyncReplicas.Brokers 
         COPIED,
         /** It may lack committed records. */
         INCOMPLETE,
-        /** It is incomplete, and is only elected to add a successor to the ISR (ADR 84). */
+        /** It is incomplete, and is only elected to add a successor to the ISR (docs/internals/design/damage.md). */
         HANDING_OVER
     }
 

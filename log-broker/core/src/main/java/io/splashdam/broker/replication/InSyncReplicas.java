@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * of the old or the new set, so the high watermark waits for both (KIP-497). Not thread-safe.
  */
 public final class InSyncReplicas {
-    /** The time after a follower's last fetch for which the leader keeps its tombstones and markers (ADR 77). */
+    /**
+     * The time after a follower's last fetch for which the leader keeps its tombstones and markers
+     * (docs/internals/design/damage.md).
+     */
     public static final long DELETIONS_KEPT_MS = 600_000;
 
     private final UUID topicId;

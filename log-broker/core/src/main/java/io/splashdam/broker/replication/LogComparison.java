@@ -9,7 +9,8 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 
 /**
- * Chooses the leader of a partition that has no eligible one, by the logs of its replicas (ADR 84).
+ * Chooses the leader of a partition that has no eligible one, by the logs of its replicas
+ * (docs/internals/design/damage.md).
  *
  * @param self the id of this broker, which is preferred among equal logs
  * @param logs by broker id: the log of this broker, and of those that have responded

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Loads the state of a share partition from its coordinator, and stores the changes. Owned by the share thread.
  *
  * <p>Only one request to the coordinator is in flight, so changes are stored in their order. All changes that occur
- * meanwhile become the next write. If a write fails, the state is discarded, and the next fetch loads it again (ADR 27).
+ * meanwhile become the next write. If a write fails, the state is discarded, and the next fetch loads it again
+ * (docs/internals/design/coordinators.md).
  */
 final class StateStorage {
     private final ShareContext context;

@@ -1,5 +1,6 @@
 /**
- * Lists, reads and publishes files, on a disk or in a bucket (ADR 238). Connectors, savepoints and backups use it; the log does not.
+ * Lists, reads and publishes files, on a disk or in a bucket (docs/internals/design/files.md). Connectors, savepoints
+ * and backups use it; the log does not.
  *
  * <pre>
  *   Location ─┬─ DiskLocation

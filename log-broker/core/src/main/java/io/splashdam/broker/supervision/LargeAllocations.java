@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets only one network thread of the process at a time expand a client's bytes to a large part of the heap. Otherwise
- * the limits on a decoded request and on a decompressed batch would be multiplied by the number of threads (ADR 82). No
- * thread blocks: the others serve small requests, and keep their place in the queue by trying again.
+ * the limits on a decoded request and on a decompressed batch would be multiplied by the number of threads
+ * (docs/internals/design/limits.md). No thread blocks: the others serve small requests, and keep their place in the
+ * queue by trying again.
  */
 public final class LargeAllocations {
     private static final long LARGE_BYTES = Runtime.getRuntime().maxMemory() / 64;

@@ -12,8 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Watches the essential threads of one node, on a thread of its own (ADR 80). It never interrupts a thread and never
- * ends the process. Thread-safe.
+ * Watches the essential threads of one node, on a thread of its own (docs/internals/design/cluster.md). It never
+ * interrupts a thread and never ends the process. Thread-safe.
  */
 public final class Supervisor implements AutoCloseable {
     private static final RepeatLog log = RepeatLog.of(Supervisor.class);

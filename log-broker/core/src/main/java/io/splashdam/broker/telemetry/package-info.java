@@ -1,5 +1,6 @@
 /**
- * Keeps what applications and connectors in other processes report about themselves, for the console (ADR 87).
+ * Keeps what applications and connectors in other processes report about themselves, for the console
+ * (docs/internals/design/monitoring.md).
  *
  * <pre>
  *   PushTelemetry ─► MetricPoint ─► PushedReports or ThreadCounters ─► RemoteReports ─► Site

@@ -40,8 +40,8 @@ import org.apache.kafka.snapshot.FileRawSnapshotWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a stopped node the only voter of its cluster, with the metadata that it has (ADR 79). Its log is replaced
- * atomically by one snapshot. Used once, by one thread.
+ * Makes a stopped node the only voter of its cluster, with the metadata that it has (docs/internals/design/damage.md).
+ * Its log is replaced atomically by one snapshot. Used once, by one thread.
  */
 public final class QuorumRebuild {
     /** A broker takes a block of 1,000 producer ids with one metadata record. */

@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the directory of a single node the first node of a cluster (ADR 24). The files of the quorum are prepared under
- * another name. Until they are renamed, the directory is still that of a single node. Used by the thread that starts the node.
+ * Makes the directory of a single node the first node of a cluster (docs/internals/design/cluster.md). The files of the
+ * quorum are prepared under another name. Until they are renamed, the directory is still that of a single node. Used by
+ * the thread that starts the node.
  */
 public final class SingleNodeConversion {
     private static final Logger log = LoggerFactory.getLogger(SingleNodeConversion.class);

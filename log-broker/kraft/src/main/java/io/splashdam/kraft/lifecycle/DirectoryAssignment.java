@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Unlike in Kafka, this is delayed while a partition is offline and another replica still has its disk. The controller
  * could otherwise elect the empty replica as the last known leader, and all others would truncate their logs to match it.
  *
- * <p>A replica that has stepped aside is assigned to {@code LOST}. The broker decides when it returns (ADR 76).
+ * <p>A replica that has stepped aside is assigned to {@code LOST}. The broker decides when it returns
+ * (docs/internals/design/damage.md).
  *
  * <p>The steps run one after the other, on the threads of the channel and of the images.
  */

@@ -22,7 +22,10 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.MetadataVersion;
 
-/** Describes a single node with Kafka's metadata records, as a cluster whose only broker has shut down (ADR 24). Pure. */
+/**
+ * Describes a single node with Kafka's metadata records, as a cluster whose only broker has shut down
+ * (docs/internals/design/cluster.md). Pure.
+ */
 public final class SingleNodeRecords {
     /** The epoch of the broker's registration in the records. */
     public static final long BROKER_EPOCH = 0;

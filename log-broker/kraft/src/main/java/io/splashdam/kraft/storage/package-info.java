@@ -1,6 +1,7 @@
 /**
  * Checks and repairs the files of the metadata log, which Kafka's Raft client would cut silently at the first invalid
- * batch (ADR 79). The thread that starts the node recovers them. Afterwards they belong to the Raft client's thread.
+ * batch (docs/internals/design/damage.md). The thread that starts the node recovers them. Afterwards they belong to the
+ * Raft client's thread.
  *
  * <pre>
  *  append ─► force the segment ─► force its end to voter-state ─► acknowledge

@@ -1,5 +1,6 @@
 /**
- * Authenticates the connections of listeners with TLS or SASL, and this node's connections to other nodes (ADR 32).
+ * Authenticates the connections of listeners with TLS or SASL, and this node's connections to other nodes
+ * (docs/internals/design/security.md).
  *
  * <pre>
  *  net: TLS handshake ─► LoginGate ─► SaslSession ─► sasl: Exchange

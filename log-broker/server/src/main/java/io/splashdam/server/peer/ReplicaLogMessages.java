@@ -15,7 +15,10 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetFor
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 
-/** Converts the question for the logs of another broker to and from OffsetForLeaderEpoch (ADR 84). Pure. */
+/**
+ * Converts the question for the logs of another broker to and from OffsetForLeaderEpoch
+ * (docs/internals/design/damage.md). Pure.
+ */
 final class ReplicaLogMessages {
     /** The first version with tagged fields. */
     static final short VERSION = 4;

@@ -1,5 +1,6 @@
 /**
- * Compares whole pipelines with Flink: from CSV files to a table or to files, each run in a new JVM (ADR 207).
+ * Compares whole pipelines with Flink: from CSV files to a table or to files, each run in a new JVM
+ * (docs/internals/design/benchmarks.md).
  *
  * <pre>
  *   PipelineJob ─► input files ─► Splashdam, Flink on the heap, Flink with RocksDB ─► results ─► PipelineJob

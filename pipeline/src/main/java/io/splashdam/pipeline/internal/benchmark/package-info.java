@@ -1,5 +1,6 @@
 /**
- * Measures how much load a user's pipeline can take, without touching its data or its targets (ADR 194).
+ * Measures how much load a user's pipeline can take, without touching its data or its targets
+ * (docs/internals/design/benchmarks.md).
  *
  * <pre>
  *   Sample ─► Multiplier ─► Generator ─► the applications ─► BenchmarkSinks           together the Sandbox

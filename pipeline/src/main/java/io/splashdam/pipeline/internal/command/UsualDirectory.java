@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers which default data directory a pipeline has last used on this machine (ADR 214). A start in another working directory would
- * create a new log, and a sink that records nothing in its target would send all results again.
+ * Remembers which default data directory a pipeline has last used on this machine
+ * (docs/internals/design/connectors.md). A start in another working directory would create a new log, and a sink that
+ * records nothing in its target would send all results again.
  *
  * @param notes has a file for each such sink, with the path of the data directory
  */

@@ -1,6 +1,6 @@
 /**
  * Lets the records of a pipeline expire by the time of their writing on Apache Kafka, whose own retention would delete old events
- * at once (ADR 241). Our brokers do that themselves.
+ * at once (docs/internals/design/retention.md). Our brokers do that themselves.
  *
  * <pre>
  *   a new topic ─► BrokerRetention marks it, so that the brokers keep all its records

@@ -1,6 +1,6 @@
 /**
- * Hashes the code of applications, so that a start notices an edit (ADR 188). Each call has its own state, on the calling
- * thread.
+ * Hashes the code of applications, so that a start notices an edit (docs/internals/design/recalculation.md). Each call
+ * has its own state, on the calling thread.
  *
  * <pre>
  *   callers of the DSL ─► Statements ─► ReachedCode ──── which fields are constant ───► CapturedValues ◄─ topology

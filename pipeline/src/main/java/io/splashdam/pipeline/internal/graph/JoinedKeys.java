@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Lets an application join the keys of another application with those of a source (ADR 181). An enum is {@code "PAID"} in
- * an output topic, but {@code PAID} in the topic of a file. An input of such a join that reads strings therefore gets them
- * without the quotes. All other inputs keep their keys, because their stores may contain keys with quotes.
+ * Lets an application join the keys of another application with those of a source
+ * (docs/internals/design/serialization.md). An enum is {@code "PAID"} in an output topic, but {@code PAID} in the topic
+ * of a file. An input of such a join that reads strings therefore gets them without the quotes. All other inputs keep
+ * their keys, because their stores may contain keys with quotes.
  */
 final class JoinedKeys {
     private JoinedKeys() {}

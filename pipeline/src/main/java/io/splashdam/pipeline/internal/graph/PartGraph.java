@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Holds the parts of a pipeline, which their topics connect to a graph (ADR 223). Immutable.
+ * Holds the parts of a pipeline, which their topics connect to a graph (docs/internals/design/pipelines.md). Immutable.
  *
  * <pre>
  *   source.orders ─► orders ─► app.daily ─► totals ─► sink.totals

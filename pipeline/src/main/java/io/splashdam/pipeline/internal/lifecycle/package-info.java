@@ -1,6 +1,7 @@
 /**
- * Takes a pipeline through its life cycle (ADR 218), on the thread that waits for the pipeline. {@code RunState} has the states and
- * transitions, and {@link io.splashdam.pipeline.internal.lifecycle.PipelineRun} a method for each state.
+ * Takes a pipeline through its life cycle (docs/internals/design/pipelines.md), on the thread that waits for the
+ * pipeline. {@code RunState} has the states and transitions, and
+ * {@link io.splashdam.pipeline.internal.lifecycle.PipelineRun} a method for each state.
  *
  * <pre>
  *   PipelineRun ─► PipelineInstance: opens, releases and closes the parts in this process

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Records that a pipeline moves to this log, and what the move has created here (ADR 240). It is stored as JSON, so the names are
- * part of the format. Immutable.
+ * Records that a pipeline moves to this log, and what the move has created here (docs/internals/design/backups.md). It
+ * is stored as JSON, so the names are part of the format. Immutable.
  *
  * @param clusterId the id of the cluster or the embedded broker from which it comes
  * @param topics the topics that the move has created, by their names

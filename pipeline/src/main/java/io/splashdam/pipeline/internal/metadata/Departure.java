@@ -5,8 +5,8 @@ import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.util.Optional;
 
 /**
- * Records that a pipeline has left this log, and must never run here again (ADR 240). It is stored as JSON, so the names are part
- * of the format.
+ * Records that a pipeline has left this log, and must never run here again (docs/internals/design/backups.md). It is
+ * stored as JSON, so the names are part of the format.
  *
  * @param clusterId the id of the cluster to which it has moved
  */

@@ -4,7 +4,10 @@ import io.splashdam.broker.cluster.TopicPartition;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Translates the offsets of a log into those of the cluster to which its pipeline moves (ADR 240). */
+/**
+ * Translates the offsets of a log into those of the cluster to which its pipeline moves
+ * (docs/internals/design/backups.md).
+ */
 public interface MovedOffsets {
     /** Returns the offset that has the same records before it, and the same records from it on. */
     long of(TopicPartition partition, long offset);

@@ -1,6 +1,7 @@
 /**
- * Stores the records that a pipeline keeps for itself, in the topic {@code ID-splashdam-records} (ADR 222). A feature declares a
- * {@link io.splashdam.pipeline.internal.metadata.RecordType} beside its Java record, and knows nothing of keys, formats or the topic.
+ * Stores the records that a pipeline keeps for itself, in the topic {@code ID-splashdam-records}
+ * (docs/internals/design/pipelines.md). A feature declares a {@link io.splashdam.pipeline.internal.metadata.RecordType}
+ * beside its Java record, and knows nothing of keys, formats or the topic.
  *
  * <pre>
  *   sources, in their transactions ◄─► Metadata ◄─► PipelineRecords ◄─► partition 0 ─► the engine follows the snapshots

@@ -28,8 +28,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Moves a stopped pipeline to another cluster (ADR 240). At no time can it start on both logs. A repetition copies everything again,
- * because the old log may have been used in between. Used once, by one thread.
+ * Moves a stopped pipeline to another cluster (docs/internals/design/backups.md). At no time can it start on both logs.
+ * A repetition copies everything again, because the old log may have been used in between. Used once, by one thread.
  *
  * <pre>
  *               check ─► Arrival ─► topics, records, offsets ─► Departure ─► targets ─► Arrival is complete
@@ -163,7 +163,10 @@ final class Move {
         return new Translation(copies);
     }
 
-    /** The target of such a sink stores the withdrawn offsets, and may be rewound to any earlier offset (ADR 187). */
+    /**
+     * The target of such a sink stores the withdrawn offsets, and may be rewound to any earlier offset
+     * (docs/internals/design/files.md).
+     */
     private boolean hasRewindableReturns(TopicCopy copy) {
         return graph.readersOf(copy.name()).stream().anyMatch(part -> part.sink() instanceof RewindableSinkConnector)
                 && request.withdrawal().returns(copy.originalId(), copy.partitionCount()).stream()

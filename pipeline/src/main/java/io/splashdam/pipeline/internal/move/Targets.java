@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Gives the tables and folders that the old log owns to the new log (ADR 214). Used by one thread. */
+/**
+ * Gives the tables and folders that the old log owns to the new log (docs/internals/design/connectors.md). Used by one
+ * thread.
+ */
 final class Targets {
     private final TargetOwner next;
 

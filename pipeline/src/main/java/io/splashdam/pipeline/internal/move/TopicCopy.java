@@ -157,7 +157,10 @@ final class TopicCopy {
         }
     }
 
-    /** Apache Kafka counts a retention that a user has chosen from the timestamps, whereas our brokers may not (ADR 186). */
+    /**
+     * Apache Kafka counts a retention that a user has chosen from the timestamps, whereas our brokers may not
+     * (docs/internals/design/retention.md).
+     */
     private void reportOldRecords(Report report, long nowMs) {
         String risk = "topic " + name + " has records from " + Instant.ofEpochMilli(content.oldestMs)
                 + ", which Apache Kafka would delete at once with " + RETENTION_MS + "=" + settings.retentionMs();

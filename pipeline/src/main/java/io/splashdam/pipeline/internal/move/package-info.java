@@ -1,5 +1,5 @@
 /**
- * Moves a stopped pipeline to another cluster (ADR 240). Used by the caller's thread.
+ * Moves a stopped pipeline to another cluster (docs/internals/design/backups.md). Used by the caller's thread.
  *
  * <pre>
  *   Move ─┬─► Groups       the offsets of the readers

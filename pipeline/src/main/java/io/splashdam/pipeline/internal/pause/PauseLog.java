@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares pauses between the processes of a pipeline (ADR 243). A paused part has a record in the log, and whoever deletes that record
- * lets the part try again, in all processes. Thread-safe. Only {@link #elsewhere} does not wait for the log.
+ * Shares pauses between the processes of a pipeline (docs/internals/design/errors.md). A paused part has a record in
+ * the log, and whoever deletes that record lets the part try again, in all processes. Thread-safe. Only
+ * {@link #elsewhere} does not wait for the log.
  */
 final class PauseLog {
     /** Named like the part. If several processes pause a part, the record is that of the last one. */

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps a copy of a log, or a restored backup, from acting for the original until the user says so (ADR 214). Thread-safe.
+ * Keeps a copy of a log, or a restored backup, from acting for the original until the user says so
+ * (docs/internals/design/connectors.md). Thread-safe.
  *
  * <p>A table or a folder records which copy has written it, so a copy with targets of its own just runs. Other connectors record
  * nothing, so the {@link Place} lists their systems, and a copy waits for the answer before it acts on one of them.

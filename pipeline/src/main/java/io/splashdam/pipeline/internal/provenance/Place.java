@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Records where a pipeline's log lives, so that a copy or a restored backup knows that it is one (ADR 214). A renamed directory
- * keeps its place. It is stored as JSON, so the names are part of the format.
+ * Records where a pipeline's log lives, so that a copy or a restored backup knows that it is one
+ * (docs/internals/design/connectors.md). A renamed directory keeps its place. It is stored as JSON, so the names are
+ * part of the format.
  *
  * <p>A fact that this process cannot know is empty. Only the process of a single embedded broker knows its directory. Host names
  * and device numbers are left out, because they change in containers.

@@ -20,7 +20,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps a pipeline from writing to the targets that the same pipeline has written from another log, or from another copy of its log (ADR 214). Thread-safe. */
+/**
+ * Keeps a pipeline from writing to the targets that the same pipeline has written from another log, or from another
+ * copy of its log (docs/internals/design/connectors.md). Thread-safe.
+ */
 public record TargetOwner(PipelineRecords records) {
     private static final Logger log = LoggerFactory.getLogger(TargetOwner.class);
 

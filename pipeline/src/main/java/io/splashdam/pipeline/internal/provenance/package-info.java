@@ -1,7 +1,7 @@
 /**
- * Stores what the results of each source, application and sink come from (ADR 184). A start, a recalculation, a reset and a
- * rollback write these entries. The id of the log, which the targets of sinks record, is stored here too (ADR 214).
- * The classes keep no state.
+ * Stores what the results of each source, application and sink come from (docs/internals/design/recalculation.md). A
+ * start, a recalculation, a reset and a rollback write these entries. The id of the log, which the targets of sinks
+ * record, is stored here too (docs/internals/design/connectors.md). The classes keep no state.
  */
 @NullMarked
 package io.splashdam.pipeline.internal.provenance;

@@ -11,14 +11,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Says which input had been processed before a recalculation, so that its results are not sent again (ADR 216). It is stored
- * as JSON until the applications have reached it, so the names are part of the format. Immutable.
+ * Says which input had been processed before a recalculation, so that its results are not sent again
+ * (docs/internals/design/recalculation.md). It is stored as JSON until the applications have reached it, so the names
+ * are part of the format. Immutable.
  *
  * @param inputs the offset of the first unprocessed record in each partition, by input topic. With several readers, it is the
  *     greatest of their offsets
  * @param newInputs the input topics that had never been read. All that they have at the replay counts as processed
  * @param heldMs the event time that the windows had not passed, by the topics for which they still waited for late records
- * @param clocks how far the wall clock had advanced the timers, by application id (ADR 228)
+ * @param clocks how far the wall clock had advanced the timers, by application id (docs/internals/design/timers.md)
  * @param replaced the topics that are written again
  * @param shareGroups those of the replaced topics that each share group had read
  * @param resent the names of the readers that get all results again

@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Prepares a recalculation so that its {@linkplain Recipient recipients} neither lose nor repeat a result (ADR 216). Used by one
- * thread.
+ * Prepares a recalculation so that its {@linkplain Recipient recipients} neither lose nor repeat a result
+ * (docs/internals/design/recalculation.md). Used by one thread.
  *
  * <pre>
  *   deliver what is left ─► record the Boundary ─► reset ─► Replay: run to the boundary ─► the recipients skip ─► continue

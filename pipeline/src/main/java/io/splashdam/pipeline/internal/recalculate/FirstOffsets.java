@@ -14,7 +14,8 @@ import java.util.TreeMap;
 
 /**
  * Records where the partitions began that a part has to read from their beginning. The part has no offset for them, so nothing else
- * would show that their first records have been deleted (ADR 241). It is stored as JSON, so the names are part of the format.
+ * would show that their first records have been deleted (docs/internals/design/retention.md). It is stored as JSON, so
+ * the names are part of the format.
  *
  * @param offsets by {@code TOPIC_ID/PARTITION}
  */

@@ -12,9 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Finds out whether the unread input of a sink of Kafka Connect has been deleted, which its consumer passes over (ADR 258). Such a sink
- * commits the offset behind its last record, so a deletion of transaction markers would look like a loss. Its {@link FirstOffsets}
- * therefore say where the first unread record of each partition was.
+ * Finds out whether the unread input of a sink of Kafka Connect has been deleted, which its consumer passes over
+ * (docs/internals/design/retention.md). Such a sink commits the offset behind its last record, so a deletion of
+ * transaction markers would look like a loss. Its {@link FirstOffsets} therefore say where the first unread record of
+ * each partition was.
  */
 final class PluginInput {
     private static final long POLL_MS = 100;

@@ -21,8 +21,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Lets a renamed application continue (ADR 259). A new application takes the id of a removed one that had the same code, settings and
- * outputs. Its first start records that id under its name, so that it also keeps the id after an edit. A declared id never changes.
+ * Lets a renamed application continue (docs/internals/design/recalculation.md). A new application takes the id of a
+ * removed one that had the same code, settings and outputs. Its first start records that id under its name, so that it
+ * also keeps the id after an edit. A declared id never changes.
  *
  * @param given the definition with the ids that follow from the present names
  */

@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Gives targets to the log of a recalculation, as {@code --take-over} requests (ADR 214). Used by one thread.
+ * Gives targets to the log of a recalculation, as {@code --take-over} requests (docs/internals/design/connectors.md).
+ * Used by one thread.
  *
  * <pre>
  *   other targets of another log? ─► the sinks have a conflict ─► the log records their replacement ─► the targets record the log

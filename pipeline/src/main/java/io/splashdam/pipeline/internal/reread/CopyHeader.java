@@ -10,8 +10,9 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a record that a rewrite of its topic has copied (ADR 210). The first byte is no version of a {@link PositionHeader} and
- * no kind of a {@link SnapshotHeader}. Functions and sinks do not see it. Immutable.
+ * Describes a record that a rewrite of its topic has copied (docs/internals/design/recalculation.md). The first byte is
+ * no version of a {@link PositionHeader} and no kind of a {@link SnapshotHeader}. Functions and sinks do not see it.
+ * Immutable.
  *
  * <pre>
  *   splashdam.position   kind:1  former-offset:8    the first header of a record

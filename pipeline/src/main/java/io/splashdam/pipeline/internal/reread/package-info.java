@@ -1,6 +1,6 @@
 /**
- * Replaces the records of a source by a new reading of its origin, and keeps all other records of its topic (ADR 210). Used by the
- * thread that recalculates.
+ * Replaces the records of a source by a new reading of its origin, and keeps all other records of its topic
+ * (docs/internals/design/recalculation.md). Used by the thread that recalculates.
  *
  * <pre>
  *   origin ─► DryReading ─┐

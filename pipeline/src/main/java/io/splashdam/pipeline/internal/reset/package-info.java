@@ -1,5 +1,6 @@
 /**
- * Resets the parts of a recalculation, or an application without a pipeline (ADRs 70 and 211). Used by the caller's thread.
+ * Resets the parts of a recalculation, or an application without a pipeline (docs/internals/design/recalculation.md).
+ * Used by the caller's thread.
  *
  * <pre>
  *   ResetOperation ─► Scope: what is affected ─► ResetPlanner reads the cluster ─► Plan ─► Reset

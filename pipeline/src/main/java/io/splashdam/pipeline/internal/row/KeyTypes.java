@@ -19,8 +19,9 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the keys of a topic to the texts that name rows (ADR 181): the JSON {@code "PAID"} becomes {@code PAID}, and
- * the eight bytes of a {@code Long} become its digits. Only {@link #unquote} is thread-safe.
+ * Converts the keys of a topic to the texts that name rows (docs/internals/design/serialization.md): the JSON
+ * {@code "PAID"} becomes {@code PAID}, and the eight bytes of a {@code Long} become its digits. Only {@link #unquote}
+ * is thread-safe.
  */
 public final class KeyTypes {
     private static final Map<SerdeFormat, Kind> BINARY = Map.of(

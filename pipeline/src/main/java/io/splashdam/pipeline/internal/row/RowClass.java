@@ -34,7 +34,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the fields that Jackson writes for a class, with the types of their columns (ADR 181). Immutable.
+ * Holds the fields that Jackson writes for a class, with the types of their columns
+ * (docs/internals/design/databases.md). Immutable.
  *
  * @param names the names of all fields
  * @param typed the fields whose class decides their JSON. A field of the class {@code Object} is not among them

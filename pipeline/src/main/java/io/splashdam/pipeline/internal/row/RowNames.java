@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a rollback and a sink which row a record writes (ADR 171). Not part of the public API. Immutable. */
+/**
+ * Tells a rollback and a sink which row a record writes (docs/internals/design/backups.md). Not part of the public API.
+ * Immutable.
+ */
 public final class RowNames {
     private final RecordKey keys;
 

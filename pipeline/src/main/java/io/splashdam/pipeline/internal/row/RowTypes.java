@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the JSON objects of a topic the types of their class (ADR 181). Owned by the thread of a sink.
+ * Gives the JSON objects of a topic the types of their class (docs/internals/design/databases.md). Owned by the thread
+ * of a sink.
  *
  * <p>An application with {@code withTypes} can write any of its classes to a topic. An object then has the declared class
  * with exactly its fields. If several classes are possible, only the fields on which they agree have a type.

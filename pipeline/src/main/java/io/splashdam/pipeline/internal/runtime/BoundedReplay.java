@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs some applications of a held pipeline as if their input ended at given offsets (ADR 216). The other parts stay held. Owned
- * by the thread that starts the pipeline.
+ * Runs some applications of a held pipeline as if their input ended at given offsets
+ * (docs/internals/design/recalculation.md). The other parts stay held. Owned by the thread that starts the pipeline.
  *
  * <pre>
  *   new BoundedReplay ─► the pipeline opens, held ─► process ─► lift

@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Divides the inputs of a pipeline into rows and events (ADR 224). <i>Rows</i> have no event times, and fill a table that other records
- * look up, directly or through any operators. Their timestamps only say when they were read. All other records are <i>events</i>. Pure
- * and immutable.
+ * Divides the inputs of a pipeline into rows and events (docs/internals/design/start-order.md). <i>Rows</i> have no
+ * event times, and fill a table that other records look up, directly or through any operators. Their timestamps only
+ * say when they were read. All other records are <i>events</i>. Pure and immutable.
  */
 public final class InputKinds {
     final RecordPaths paths;
@@ -154,7 +154,10 @@ public final class InputKinds {
         return isCopied(topic) && !rows.contains(topic) && (getsEventTimes(topic) || isCopyOfLog(topic));
     }
 
-    /** Returns true if the readers of a topic process nothing while its source is within a snapshot (ADR 177). */
+    /**
+     * Returns true if the readers of a topic process nothing while its source is within a snapshot
+     * (docs/internals/design/time.md).
+     */
     boolean waitsForSnapshots(String topic) {
         return paths.passesWindows(topic) || paths.passesVersionedTable(topic);
     }

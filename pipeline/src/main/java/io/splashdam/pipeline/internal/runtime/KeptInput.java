@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies {@code keep.input} to the input topics that a pipeline has created (ADR 215). It changes a setting only while the topic
- * has the value that the pipeline has given to it. Used by one thread, for one start or plan.
+ * Applies {@code keep.input} to the input topics that a pipeline has created (docs/internals/design/retention.md). It
+ * changes a setting only while the topic has the value that the pipeline has given to it. Used by one thread, for one
+ * start or plan.
  */
 final class KeptInput {
     private static final Logger log = LoggerFactory.getLogger(KeptInput.class);

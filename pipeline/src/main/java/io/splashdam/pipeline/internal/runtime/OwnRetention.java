@@ -12,7 +12,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds the topics whose retention a pipeline applies itself on Apache Kafka (ADR 241). Changes nothing. Used by one thread. */
+/**
+ * Finds the topics whose retention a pipeline applies itself on Apache Kafka (docs/internals/design/retention.md).
+ * Changes nothing. Used by one thread.
+ */
 public final class OwnRetention {
     private final LogClient logClient;
     private final TopicRetention retention;

@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Chooses the partitions of the new topics of a pipeline that have no declared number (ADR 242). It changes nothing.
+ * Chooses the partitions of the new topics of a pipeline that have no declared number
+ * (docs/internals/design/exchange.md). It changes nothing.
  *
  * <p>The first of these rules that applies gives the number:
  *
@@ -28,7 +29,7 @@ import java.util.Set;
 final class PartitionChoice {
     private final List<PipelineApplication> applications;
 
-    /** The applications that keep their state in one task (ADR 227). */
+    /** The applications that keep their state in one task (docs/internals/design/exchange.md). */
     private final Set<String> withOneThread = new HashSet<>();
 
     private final Set<String> missing;

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records which events had been processed when rows without event times changed, so that a replay repeats the joins (ADR 213). Behind such a
- * boundary, the rows get a time that follows all earlier records, and the events get at least the next millisecond.
+ * Records which events had been processed when rows without event times changed, so that a replay repeats the joins
+ * (docs/internals/design/start-order.md). Behind such a boundary, the rows get a time that follows all earlier records,
+ * and the events get at least the next millisecond.
  *
  * <pre>
  *   shops     a=1            │ a=2  c=1
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>A boundary moves only new rows. The others are <i>placed</i>, even if they have not been processed: events that follow them may wait
- * in a repartition topic or between two applications, and have their positions already (ADR 248).
+ * in a repartition topic or between two applications, and have their positions already.
  *
  * <p>Must be created while the applications are paused, and before the sources of rows are released. Thread-safe, because these sources
  * call it too.

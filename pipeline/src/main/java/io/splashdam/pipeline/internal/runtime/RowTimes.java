@@ -18,8 +18,9 @@ import java.util.Set;
 import org.apache.kafka.common.header.Header;
 
 /**
- * Gives the rows that sources copy their logical time, in a header (ADR 224). The first rows of a topic have the time 0. Later rows
- * directly follow the newest event that has been processed. Must be created while the applications are paused. Thread-safe.
+ * Gives the rows that sources copy their logical time, in a header (docs/internals/design/start-order.md). The first
+ * rows of a topic have the time 0. Later rows directly follow the newest event that has been processed. Must be created
+ * while the applications are paused. Thread-safe.
  */
 public final class RowTimes {
     private final PartGraph parts;

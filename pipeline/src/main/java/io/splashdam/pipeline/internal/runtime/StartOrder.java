@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the sources of a held pipeline, so that the rows of a start apply to all events that have not been processed (ADR 224). The
- * applications are paused meanwhile, because tasks can order only what is in the topics. Owned by one thread.
+ * Starts the sources of a held pipeline, so that the rows of a start apply to all events that have not been processed
+ * (docs/internals/design/start-order.md). The applications are paused meanwhile, because tasks can order only what is
+ * in the topics. Owned by one thread.
  *
  * <pre>
  *   copy the rows ─► record the boundary ─► process the rows ─► copy the events that are merged by time ─► all parts run

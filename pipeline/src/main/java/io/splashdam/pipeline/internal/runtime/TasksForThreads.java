@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Decides how many tasks a start gives to state that has one task, when its application has got more threads (ADR 227). Changes nothing. */
+/**
+ * Decides how many tasks a start gives to state that has one task, when its application has got more threads
+ * (docs/internals/design/exchange.md). Changes nothing.
+ */
 public final class TasksForThreads {
     private TasksForThreads() {}
 

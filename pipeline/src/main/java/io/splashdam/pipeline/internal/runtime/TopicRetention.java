@@ -16,7 +16,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses for how long the topics that a pipeline creates keep their records, unless the user declares it (ADR 215). Immutable.
+ * Chooses for how long the topics that a pipeline creates keep their records, unless the user declares it
+ * (docs/internals/design/retention.md). Immutable.
  *
  * <pre>
  *                                 an input                              a topic that can be calculated again

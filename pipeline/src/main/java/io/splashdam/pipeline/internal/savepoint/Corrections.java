@@ -152,7 +152,10 @@ final class Corrections {
         batchBytes = 0;
     }
 
-    /** Chooses as a sink does: the newer record wins, but the records of one key keep their order (ADR 257). */
+    /**
+     * Chooses as a sink does: the newer record wins, but the records of one key keep their order
+     * (docs/internals/design/connectors.md).
+     */
     private Saved winner(@Nullable Saved earlier, int partition, long index, Row row) {
         byte[] key = row.keyBytes();
         long writer = hasUnorderedKeys ? writers.of(row.headers(), partition) : PositionHeader.NO_WRITER;

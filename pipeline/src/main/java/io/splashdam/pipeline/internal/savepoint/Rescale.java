@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Gives the stores of stopped applications more tasks (ADR 160). It can be repeated.
+ * Gives the stores of stopped applications more tasks (docs/internals/design/backups.md). It can be repeated.
  *
  * <pre>
  *   copy to a {@link TopicArchive}, by key ─► verify ─► mark as pending ─► install ─► mark as done ─► delete the archive

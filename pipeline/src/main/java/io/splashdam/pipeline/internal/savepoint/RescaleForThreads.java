@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rescales state that has one task when its application gets more threads (ADR 227). {@link TasksForThreads} chooses the number.
- * Used by the thread that runs the pipeline.
+ * Rescales state that has one task when its application gets more threads (docs/internals/design/exchange.md).
+ * {@link TasksForThreads} chooses the number. Used by the thread that runs the pipeline.
  */
 public final class RescaleForThreads {
     private static final Logger log = LoggerFactory.getLogger(RescaleForThreads.class);

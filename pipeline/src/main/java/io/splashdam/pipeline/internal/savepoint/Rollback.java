@@ -45,8 +45,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Returns applications to a savepoint (ADR 159). It can be repeated. An output keeps its records, and the applications
- * that read it continue behind them:
+ * Returns applications to a savepoint (docs/internals/design/backups.md). It can be repeated. An output keeps its
+ * records, and the applications that read it continue behind them:
  *
  * <pre>
  *   processed │ unread │ since the savepoint │ corrections │ copy of the unread │ new results

@@ -31,7 +31,10 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Copies the state and the offsets of stopped applications to a directory (ADR 159). Changes nothing in the log. */
+/**
+ * Copies the state and the offsets of stopped applications to a directory (docs/internals/design/backups.md). Changes
+ * nothing in the log.
+ */
 final class Savepoint {
     private final Cluster cluster;
     private final PartGraph graph;

@@ -1,5 +1,6 @@
 /**
- * Copies the state of stopped applications, for a savepoint or a rescale (ADRs 159 and 160). Used by the caller's thread.
+ * Copies the state of stopped applications, for a savepoint or a rescale (docs/internals/design/backups.md). Used by
+ * the caller's thread.
  *
  * <pre>
  *   Savepoint ─► Archive in a directory ─► Rollback ┬─► Copier installs the state

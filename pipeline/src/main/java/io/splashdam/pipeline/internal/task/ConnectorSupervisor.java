@@ -3,7 +3,10 @@ package io.splashdam.pipeline.internal.task;
 import io.splashdam.streams.engine.operator.FailedRecord;
 import org.jspecify.annotations.Nullable;
 
-/** Lets a pipeline decide what happens after a connector has failed (ADR 192). Called by the threads of the connectors. */
+/**
+ * Lets a pipeline decide what happens after a connector has failed (docs/internals/design/errors.md). Called by the
+ * threads of the connectors.
+ */
 public interface ConnectorSupervisor {
     /** Lets each failure end its connector. */
     ConnectorSupervisor NONE = new ConnectorSupervisor() {};

@@ -21,8 +21,9 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a sink with several partitions from overwriting a row with an older record (ADR 257). The price of tea from 12:05 may be in
- * one partition, and the price from 12:00 far behind in another. The sink then does not get the price from 12:00.
+ * Keeps a sink with several partitions from overwriting a row with an older record
+ * (docs/internals/design/connectors.md). The price of tea from 12:05 may be in one partition, and the price from 12:00
+ * far behind in another. The sink then does not get the price from 12:00.
  *
  * <p>Records with the same key keep their order, so nothing is compared as long as all records have the key of their row. An instance
  * serves one opening of a sink, and is owned by the thread of the {@link SinkTask}.

@@ -3,8 +3,9 @@ package io.splashdam.pipeline.internal.task;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 
 /**
- * Holds the offsets of a partition that a sink does not write. They are stored in the metadata of its committed offset (ADR 216).
- * A range from 0 has never been sent. A later range has been sent, and lies behind records that are being sent after all.
+ * Holds the offsets of a partition that a sink does not write. They are stored in the metadata of its committed offset
+ * (docs/internals/design/recalculation.md). A range from 0 has never been sent. A later range has been sent, and lies
+ * behind records that are being sent after all.
  *
  * @param end exclusive
  */

@@ -10,8 +10,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents a source to which clients send their records over HTTP (ADR 189). It runs in every process, and lives as long
- * as its task, so that it also responds while no {@link Source} is open. Thread-safe.
+ * Represents a source to which clients send their records over HTTP (docs/internals/design/connectors.md). It runs in
+ * every process, and lives as long as its task, so that it also responds while no {@link Source} is open. Thread-safe.
  */
 public interface Receiver extends SourceEndpoint {
     /** Opens a source that passes on the waiting requests. The task commits after each poll. */

@@ -25,7 +25,10 @@ final class SinkInput {
     final RecordSource source;
     final CorrectionOrder corrections = new CorrectionOrder();
 
-    /** The ids by which the target knows the topics. They differ from those in the log after a move (ADR 240). */
+    /**
+     * The ids by which the target knows the topics. They differ from those in the log after a move
+     * (docs/internals/design/backups.md).
+     */
     final Map<String, String> topicIdsInTarget;
 
     private final ConnectorTask task;

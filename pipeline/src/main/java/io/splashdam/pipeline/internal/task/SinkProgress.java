@@ -20,8 +20,8 @@ import org.slf4j.Logger;
  * Keeps the progress of a sink in its consumer group, and checks the positions of the target against it.
  *
  * <p>The metadata of an offset has the highest position that the target can have. A target beyond it has received
- * records that the log no longer has, although newer records may have taken their offsets (ADR 69). Owned by the
- * thread of the connector's task.
+ * records that the log no longer has, although newer records may have taken their offsets
+ * (docs/internals/design/connectors.md). Owned by the thread of the connector's task.
  */
 public final class SinkProgress {
     private static final Logger log = EscapingLogger.of(SinkProgress.class);

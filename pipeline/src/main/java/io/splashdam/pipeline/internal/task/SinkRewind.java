@@ -11,8 +11,8 @@ import java.util.Map;
 import org.slf4j.Logger;
 
 /**
- * Removes the records from a target that a rollback has withdrawn, or that the log has lost (ADR 187). Used once, by the
- * thread of the connector's task.
+ * Removes the records from a target that a rollback has withdrawn, or that the log has lost
+ * (docs/internals/design/files.md). Used once, by the thread of the connector's task.
  *
  * <p>The group gets the lower offsets first. After a crash, the target is then ahead of its group, and is rewound again.
  */

@@ -67,8 +67,8 @@ public final class SourceOffsets {
     /**
      * Describes the rows of a joined table that a source has copied.
      *
-     * @param newestMs their greatest logical time (ADR 224)
-     * @param hasLaterRows true if it has copied rows after its first snapshot (ADR 184)
+     * @param newestMs their greatest logical time (docs/internals/design/start-order.md)
+     * @param hasLaterRows true if it has copied rows after its first snapshot
      */
     private record Rows(long newestMs, boolean hasLaterRows) {}
 

@@ -7,8 +7,8 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which records of a source name a snapshot, and what each transaction records about that snapshot (ADR 177). A snapshot
- * without records is not recorded. Owned by the thread of the source.
+ * Decides which records of a source name a snapshot, and what each transaction records about that snapshot
+ * (docs/internals/design/time.md). A snapshot without records is not recorded. Owned by the thread of the source.
  */
 final class SourceSnapshots {
     private final String pipeline;

@@ -19,7 +19,8 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the records that rollbacks have withdrawn, and the tombstones of these rollbacks (ADR 187). Used by one thread at a time.
+ * Identifies the records that rollbacks have withdrawn, and the tombstones of these rollbacks
+ * (docs/internals/design/backups.md). Used by one thread at a time.
  */
 public final class Withdrawal {
     private static final String HEADER = "splashdam.withdrawn";

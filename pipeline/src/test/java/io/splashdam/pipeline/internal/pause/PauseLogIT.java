@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks how pauses begin and end when processes come and go (ADR 243). */
+/** Checks how pauses begin and end when processes come and go (docs/internals/design/errors.md). */
 class PauseLogIT {
     private static final String PART = "app.sums";
 

@@ -40,8 +40,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that an absence is reported only when the input that could refute it has been read up to the deadline (ADR 261). A line such as
- * {@code "events ann placed 02T10:00"} has the topic, the key, the value, and a time in March.
+ * Checks that an absence is reported only when the input that could refute it has been read up to the deadline
+ * (docs/internals/design/timers.md). A line such as {@code "events ann placed 02T10:00"} has the topic, the key, the
+ * value, and a time in March.
  */
 @Timeout(120)
 class AbsenceIT {

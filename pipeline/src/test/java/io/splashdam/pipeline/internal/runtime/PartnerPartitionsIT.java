@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that a new topic gets the partitions of the topic that it is joined with, however that is reached (ADR 242). */
+/**
+ * Checks that a new topic gets the partitions of the topic that it is joined with, however that is reached
+ * (docs/internals/design/exchange.md).
+ */
 @Timeout(120)
 class PartnerPartitionsIT {
     private static final Serde<String> TEXT = Serdes.String();

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that a pipeline with one thread keeps its state in one task, and spreads it when it gets more threads (ADR 227). */
+/**
+ * Checks that a pipeline with one thread keeps its state in one task, and spreads it when it gets more threads
+ * (docs/internals/design/exchange.md).
+ */
 @Timeout(120)
 class TasksFollowThreadsIT {
     private static final Serde<String> TEXT = Serdes.String();

@@ -49,7 +49,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the operators with timers on a broker, with default settings (ADR 228). The key of a record is its order. */
+/**
+ * Runs the operators with timers on a broker, with default settings (docs/internals/design/timers.md). The key of a
+ * record is its order.
+ */
 @Timeout(120)
 class TimersIT {
     private static final Serde<String> TEXT = Serdes.String();

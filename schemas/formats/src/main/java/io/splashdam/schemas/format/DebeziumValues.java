@@ -16,8 +16,9 @@ import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the types that Debezium names in the property {@code connect.name} as the values of columns (ADR 156). A value
- * whose meaning is uncertain keeps its form, so that a column of its type refuses it.
+ * Prints the types that Debezium names in the property {@code connect.name} as the values of columns
+ * (docs/internals/design/databases.md). A value whose meaning is uncertain keeps its form, so that a column of its type
+ * refuses it.
  */
 final class DebeziumValues {
     private static final String DECIMAL = "io.debezium.data.VariableScaleDecimal";

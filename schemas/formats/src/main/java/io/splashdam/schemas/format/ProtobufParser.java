@@ -26,7 +26,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Parses proto2, proto3 and the editions 2023 and 2024 into the descriptor that protoc creates (ADR 114). */
+/**
+ * Parses proto2, proto3 and the editions 2023 and 2024 into the descriptor that protoc creates
+ * (docs/internals/design/schemas.md).
+ */
 final class ProtobufParser {
     private static final Map<String, Type> SCALARS =
             EnumSet.complementOf(EnumSet.of(Type.TYPE_GROUP, Type.TYPE_MESSAGE, Type.TYPE_ENUM)).stream()

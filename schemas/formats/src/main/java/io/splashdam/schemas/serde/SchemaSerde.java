@@ -129,7 +129,8 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
     @Override
     public void close() {}
 
-    // The engine of Splashdam knows this class by its name, and calls the following methods by their names (ADR 116).
+    // The engine of Splashdam knows this class by its name, and calls the following methods by their names
+    // (docs/internals/design/schemas.md).
 
     /**
      * Returns a copy with the settings of an application, or this serde if it is such a copy. The settings of {@link
@@ -213,7 +214,10 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
                 + Integer.toHexString(session().registry.schema(id).identity().hashCode());
     }
 
-    /** Returns a test for the values that can stand for their bytes (ADR 109), or null if values may be mutable. */
+    /**
+     * Returns a test for the values that can stand for their bytes (docs/internals/design/serialization.md), or null if
+     * values may be mutable.
+     */
     @Nullable
     Predicate<Object> preservedValues() {
         Binding binding = fixed;

@@ -178,7 +178,10 @@ final class Session {
         }
     }
 
-    /** Stored keys keep their id. Without automatic registration, any subject can provide the schema (ADR 152). */
+    /**
+     * Stored keys keep their id. Without automatic registration, any subject can provide the schema
+     * (docs/internals/design/schemas.md).
+     */
     private int internalId(RegistryClient client, String subject, Binding binding) {
         SchemaFiles schema = binding.schema();
         Function<Set<?>, Optional<Integer>> first = ids -> ids.stream()

@@ -32,9 +32,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces an application, and follows the announcements that concern it (docs/internals/order.md#separate-applications, ADR
- * 191). Partition 0 of the topic has the summaries. Partition 1 has their {@link Renewals}, so that the end of partition 0 moves
- * only when an application starts or changes. No failure of this topic stops the application.
+ * Announces an application, and follows the announcements that concern it
+ * (docs/internals/order.md#separate-applications, docs/internals/design/security.md). Partition 0 of the topic has the
+ * summaries. Partition 1 has their {@link Renewals}, so that the end of partition 0 moves only when an application
+ * starts or changes. No failure of this topic stops the application.
  *
  * <p>Thread-safe. Stream threads call {@link #hasChanged}, so the lock is not held while an announcement is written.
  */

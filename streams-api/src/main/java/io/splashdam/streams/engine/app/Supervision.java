@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a pipeline decide what happens after a record or a function has failed (ADR 192). Without a supervisor, such a failure stops
- * the instance, as in Kafka Streams. Thread-safe.
+ * Lets a pipeline decide what happens after a record or a function has failed (docs/internals/design/errors.md).
+ * Without a supervisor, such a failure stops the instance, as in Kafka Streams. Thread-safe.
  */
 public final class Supervision {
     private final Map<FailedRecord, String> deadLetterTopics = new ConcurrentHashMap<>();

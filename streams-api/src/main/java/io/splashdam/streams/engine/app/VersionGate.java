@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps an instance from starting while instances with other stages run (ADR 263). Those would read and write other topics and
- * stores under the same task ids.
+ * Keeps an instance from starting while instances with other stages run (docs/internals/design/topology-changes.md).
+ * Those would read and write other topics and stores under the same task ids.
  *
  * <p>The gate only looks at the groups of the application. If two versions pass it at the same moment, the coordinator refuses
  * the second one, because of its {@link GroupVersion}.

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Follows the announced summaries that concern one pipeline, and drops all others (ADR 191).
+ * Follows the announced summaries that concern one pipeline, and drops all others (docs/internals/design/security.md).
  *
  * <p>In the chain {@code a ─► b ─► own}, only the summary of {@code b} shows that {@code a} is needed. The summary of
  * {@code a} may have been dropped by then, so the partition is read again whenever the {@link Interest} grows.

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds out why the present classes cannot read the values that an earlier version has stored (ADR 229). Used once. */
+/**
+ * Finds out why the present classes cannot read the values that an earlier version has stored
+ * (docs/internals/design/serialization.md). Used once.
+ */
 final class ClassChange {
     /** Each of these types can read those before it. */
     private static final List<List<String>> WIDENINGS = List.of(

@@ -24,7 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides which stores are filled from their tables, instead of starting empty (ADR 133).
+ * Decides which stores are filled from their tables, instead of starting empty
+ * (docs/internals/design/topology-changes.md).
  *
  * <pre>
  *   &#64;fill/STORE/KIND                    number, tasks, ends   written by the start

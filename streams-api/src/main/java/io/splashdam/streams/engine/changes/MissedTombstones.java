@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the tables whose unread tombstones brokers of Apache Kafka may have removed, so that their tasks compare them with their topics
- * (ADR 258). A removed record leaves a gap in the offsets. So do updates and transactions, which only the comparison can tell apart.
+ * Finds the tables whose unread tombstones brokers of Apache Kafka may have removed, so that their tasks compare them
+ * with their topics (docs/internals/design/retention.md). A removed record leaves a gap in the offsets. So do updates
+ * and transactions, which only the comparison can tell apart.
  *
  * <pre>
  *   &#64;fill/STORE/COMPARE/PARTITION   next=due    written by the start, before any task passes the gap

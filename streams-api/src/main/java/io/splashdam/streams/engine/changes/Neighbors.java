@@ -56,7 +56,8 @@ public record Neighbors(
                 own.stream().flatMap(Neighbors::inputs), declared.stream().flatMap(each -> each.topics("inputs")));
         List<TopologySummary> before = List.copyOf(
                 Reachable.from(writers.apply(inputs).toList(), each -> writers.apply(each.topics("inputs"))));
-        // An application with found writers must not pass one that has stopped if windows follow (ADR 178).
+        // An application with found writers must not pass one that has stopped if windows follow
+        // (docs/internals/design/time.md).
         boolean dependsOnReaders = !before.isEmpty() || own.stream().anyMatch(Neighbors::dependsOnReaders);
         return new Neighbors(
                 before,

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether the proposal of {@link Pairing} is the only possible one, so that it needs no confirmation (ADR 188).
+ * Decides whether the proposal of {@link Pairing} is the only possible one, so that it needs no confirmation
+ * (docs/internals/design/topology-changes.md).
  *
  * <p>The user has to confirm the pairs in these cases:
  *

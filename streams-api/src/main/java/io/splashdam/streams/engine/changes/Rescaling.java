@@ -60,8 +60,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the changelogs, repartition topics, offsets and definitions that a stopped application has with more tasks
- * (ADR 160). It changes nothing. With 2 tasks before and 6 afterwards, the tasks 1, 3 and 5 share the keys of task 1, and
- * each gets its times. Used by one thread.
+ * (docs/internals/design/backups.md). It changes nothing. With 2 tasks before and 6 afterwards, the tasks 1, 3 and 5
+ * share the keys of task 1, and each gets its times. Used by one thread.
  */
 public final class Rescaling {
     private final MoreTasks tasks;

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * Implements {@code state.names}, and the names that an application keeps by itself (ADR 188). Immutable.
+ * Implements {@code state.names}, and the names that an application keeps by itself
+ * (docs/internals/design/topology-changes.md). Immutable.
  *
  * @param stored for stores and repartition topics of a topology, the names under which they keep their data
  * @param isGiven true if the user has confirmed the names with the setting

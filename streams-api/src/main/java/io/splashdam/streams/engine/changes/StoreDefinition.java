@@ -29,7 +29,9 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The class of the serde of the keys. */
     public static final String KEYS = "keys";
 
-    /** The declared records and enums, if the keys have their names as tags (ADR 150). */
+    /**
+     * The declared records and enums, if the keys have their names as tags (docs/internals/design/serialization.md).
+     */
     static final String TYPES = "types";
 
     /** The fields of JSON keys. With declared types, each class has {@link #keyFields its own entry}, also if it is no key. */

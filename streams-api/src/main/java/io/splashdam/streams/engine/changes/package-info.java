@@ -1,5 +1,6 @@
 /**
- * Compares a topology with the state that earlier runs of its application have left (ADR 68).
+ * Compares a topology with the state that earlier runs of its application have left
+ * (docs/internals/design/topology-changes.md).
  *
  * <pre>
  *   topology ─► DeclaredState ─┐

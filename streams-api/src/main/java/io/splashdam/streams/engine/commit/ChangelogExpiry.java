@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the records of expired windows and sessions from changelogs, by the stream time of their stores (ADR 83). Warns
- * if the broker would remove records by its clock that a store still needs. Owned by an engine's thread.
+ * Deletes the records of expired windows and sessions from changelogs, by the stream time of their stores
+ * (docs/internals/design/retention.md). Warns if the broker would remove records by its clock that a store still needs.
+ * Owned by an engine's thread.
  */
 public final class ChangelogExpiry {
     private static final Logger log = LoggerFactory.getLogger(ChangelogExpiry.class);

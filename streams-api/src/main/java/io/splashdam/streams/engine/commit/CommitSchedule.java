@@ -5,8 +5,9 @@ import io.splashdam.streams.engine.log.MinimumCommit;
 /**
  * Decides when to commit. While there is input to process, a commit begins one interval after the end of the last one,
  * so that slow commits cover more records, or when a limit has been reached. When all input has been processed and no commit is pending, it begins earlier, because neither the
- * thread nor the disk is busy. While the thread is behind its input, the interval grows to the time for which it has been behind
- * (ADR 205). In a bounded run, a thread that can continue also waits for the {@link MinimumCommit}.
+ * thread nor the disk is busy. While the thread is behind its input, the interval grows to the time for which it has
+ * been behind (docs/internals/design/commits.md). In a bounded run, a thread that can continue also waits for the
+ * {@link MinimumCommit}.
  *
  * <p>Has no side effects and reads no clock.
  */

@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Pauses the compaction of a versioned store's changelog while its versions are old. The broker compares their timestamps
- * with its clock, so it would remove history that the store still needs (ADR 83). Owned by an engine's thread.
+ * with its clock, so it would remove history that the store still needs (docs/internals/design/retention.md). Owned by
+ * an engine's thread.
  */
 final class CompactionPause {
     static final String LAG = "min.compaction.lag.ms";

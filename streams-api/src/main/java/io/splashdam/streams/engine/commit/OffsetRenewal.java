@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * Decides when a reader commits all its offsets, including those of quiet partitions: when it gets partitions, and then
- * often enough that no offset expires (ADR 129). Owned by the reader's thread.
+ * often enough that no offset expires (docs/internals/design/retention.md). Owned by the reader's thread.
  */
 public final class OffsetRenewal {
     private final LogClient logClient;

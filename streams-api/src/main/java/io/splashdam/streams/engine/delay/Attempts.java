@@ -29,7 +29,7 @@ public final class Attempts {
     /** The name of the retry operator. A record may pass through several of them. */
     public static final String NAME = "splashdam.retry.name";
 
-    /** In a dead letter: {@code STEP/TASK_PARTITION/CHANGELOG_TOPIC_ID} (ADR 103). */
+    /** In a dead letter: {@code STEP/TASK_PARTITION/CHANGELOG_TOPIC_ID} (docs/internals/design/errors.md). */
     public static final String STEP = "splashdam.retry.step";
 
     /** In a dead letter: the id that a call has received. */

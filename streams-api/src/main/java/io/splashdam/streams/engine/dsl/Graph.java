@@ -324,7 +324,10 @@ public final class Graph {
         return isFixed ? serde : new InheritedSerde<>(serde);
     }
 
-    /** Returns true if a part of a commit could lose records, which {@code at_least_once} does not allow (ADR 149). */
+    /**
+     * Returns true if a part of a commit could lose records, which {@code at_least_once} does not allow
+     * (docs/internals/design/operators.md).
+     */
     public boolean needsTransactions() {
         return needsTransactions;
     }

@@ -37,8 +37,9 @@ import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts all {@link DeclaredTypes} (ADR 150). It writes a tag with the name of the class, and then the bytes of that
- * class's usual serde. A value that its JSON would not preserve is written field by field (ADR 180). Strings and output topics have no tag. docs/internals/formats.md has the layout. Thread-safe.
+ * Converts all {@link DeclaredTypes} (docs/internals/design/serialization.md). It writes a tag with the name of the
+ * class, and then the bytes of that class's usual serde. A value that its JSON would not preserve is written field by
+ * field. Strings and output topics have no tag. docs/internals/formats.md has the layout. Thread-safe.
  */
 public final class TaggedCodec implements CodecSerde<Object> {
     private final DeclaredTypes types;

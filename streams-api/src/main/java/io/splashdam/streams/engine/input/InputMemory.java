@@ -2,7 +2,10 @@ package io.splashdam.streams.engine.input;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Divides a part of the heap among the input queues of all stream threads in this process (ADR 165). Thread-safe. */
+/**
+ * Divides a part of the heap among the input queues of all stream threads in this process
+ * (docs/internals/design/stores.md). Thread-safe.
+ */
 public final class InputMemory {
     private static final long TOTAL_BYTES = Runtime.getRuntime().maxMemory() / 8;
     private static final AtomicInteger THREADS = new AtomicInteger();

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the records that a thread has read to its tasks, one at a time and in short {@linkplain TimeSlice time slices}
- * (ADR 60). It decides what is read, awaited and scanned, and the {@link SliceRunner} runs the tasks.
+ * (docs/internals/design/commits.md). It decides what is read, awaited and scanned, and the {@link SliceRunner} runs
+ * the tasks.
  *
  * <pre>
  *   add ─► RecordQueue ─┐ oldest first

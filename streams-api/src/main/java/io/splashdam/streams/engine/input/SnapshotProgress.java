@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out when the snapshots end for which the inputs of a thread wait (ADR 177). Only the log ends a snapshot, and no timer does (ADR 212).
+ * Finds out when the snapshots end for which the inputs of a thread wait (docs/internals/design/time.md). Only the log
+ * ends a snapshot, and no timer does.
  *
  * <p>Owned by the stream thread, which never waits for the log. One read at a time runs on another thread, and owns
  * {@link #logs} and {@link #hasWarned}.

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the writers whose unread input an application does not wait for, because they have been closed (ADR 178). A hold keeps
- * windows open in place of the wait. The writer of a table is still awaited, because no hold gives a join the missing rows.
+ * Finds the writers whose unread input an application does not wait for, because they have been closed
+ * (docs/internals/design/time.md). A hold keeps windows open in place of the wait. The writer of a table is still
+ * awaited, because no hold gives a join the missing rows.
  *
  * <p>Used by one thread at a time.
  */

@@ -8,7 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that run the stateless tasks before a repartitioning in memory (ADR 57); see {@link OffloadedTask}.
+ * The threads that run the stateless tasks before a repartitioning in memory (docs/internals/design/exchange.md); see
+ * {@link OffloadedTask}.
  *
  * <p>Owned by the stream thread, which must also create it.
  */

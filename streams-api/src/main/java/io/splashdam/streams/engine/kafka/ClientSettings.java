@@ -75,7 +75,10 @@ record ClientSettings(
     private static final int MIN_BATCH_BYTES = 4 * 1024;
     private static final int POLL_RECORDS = 16 * 1024;
 
-    /** Records for about one time slice. More of them would survive collections, and make the heap grow (ADR 168). */
+    /**
+     * Records for about one time slice. More of them would survive collections, and make the heap grow
+     * (docs/internals/design/exchange.md).
+     */
     private static final int MAIN_POLL_RECORDS = 2 * 1024;
 
     ClientSettings {
@@ -307,7 +310,10 @@ record ClientSettings(
         return all;
     }
 
-    /** Returns the settings of a producer that uses gzip, the only codec that all clients read without a further package (ADR 264). */
+    /**
+     * Returns the settings of a producer that uses gzip, the only codec that all clients read without a further package
+     * (docs/internals/design/exchange.md).
+     */
     Map<String, Object> compressingProducer(String transactionalId) {
         Map<String, Object> all = producer(transactionalId);
         all.putIfAbsent(ProducerConfig.COMPRESSION_TYPE_CONFIG, "gzip");

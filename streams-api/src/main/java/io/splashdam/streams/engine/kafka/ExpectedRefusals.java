@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Predicts from the settings of a topic which records the producer or the broker would refuse. A refusal by them fails
- * the whole transaction, and can fail other records of the same batch (ADR 63). Owned by a stream thread.
+ * the whole transaction, and can fail other records of the same batch (docs/internals/design/errors.md). Owned by a
+ * stream thread.
  */
 final class ExpectedRefusals {
     /** A record is refused only by settings that are at most this old. */

@@ -19,8 +19,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the records of changelogs that precede a time, in the background (ADR 83). A broker's search by time also finds
- * transaction markers, which have the time of its clock. If the result is far too late, a thread therefore reads on from there.
+ * Deletes the records of changelogs that precede a time, in the background (docs/internals/design/retention.md). A
+ * broker's search by time also finds transaction markers, which have the time of its clock. If the result is far too
+ * late, a thread therefore reads on from there.
  *
  * <p>Thread-safe. The lock protects the searches that wait for that thread.
  */

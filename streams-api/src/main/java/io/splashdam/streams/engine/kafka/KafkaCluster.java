@@ -55,7 +55,7 @@ public final class KafkaCluster implements LogClient {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Limits a thread to 100 transactions a second (ADR 91). */
+    /** Limits a thread to 100 transactions a second (docs/internals/design/commits.md). */
     private static final long IDLE_COMMIT_INTERVAL_MS = 10;
 
     private volatile ClientSettings settings;

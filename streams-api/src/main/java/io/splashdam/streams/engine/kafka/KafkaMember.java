@@ -37,7 +37,10 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
     private static final int FETCH_BYTES_OF_WRITERS = 16 << 20;
     private static final int MIN_PARTITION_FETCH_BYTES = 48 << 10;
 
-    /** A paused partition keeps the whole response in memory, with the records of all other partitions (ADR 168). */
+    /**
+     * A paused partition keeps the whole response in memory, with the records of all other partitions
+     * (docs/internals/design/exchange.md).
+     */
     private static final int MAX_PARTITION_FETCH_BYTES = 256 << 10;
 
     /**

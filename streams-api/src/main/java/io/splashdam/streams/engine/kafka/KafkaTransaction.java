@@ -38,7 +38,8 @@ import org.slf4j.LoggerFactory;
  * many windows close at once, the same would happen in each attempt. The member therefore holds its records in memory
  * from then on, and its transactions last only as long as their commits.
  *
- * <p>A commit runs on another thread. The producer cannot send meanwhile, so the next records wait in memory (ADR 91).
+ * <p>A commit runs on another thread. The producer cannot send meanwhile, so the next records wait in memory
+ * (docs/internals/design/commits.md).
  *
  * <p>Owned by a stream thread.
  */

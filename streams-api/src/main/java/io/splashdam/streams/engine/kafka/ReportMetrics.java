@@ -13,8 +13,9 @@ import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers reports as a metric of one Admin client, and observes when the client pushes them (ADR 87). Owned by the thread of a
- * {@link ReportPusher}, except that the client's thread writes the times of its pushes.
+ * Registers reports as a metric of one Admin client, and observes when the client pushes them
+ * (docs/internals/design/monitoring.md). Owned by the thread of a {@link ReportPusher}, except that the client's thread
+ * writes the times of its pushes.
  */
 final class ReportMetrics {
     /** Reports are renewed from this time before the next push is expected. */

@@ -4,7 +4,10 @@ import io.splashdam.broker.cluster.ApplicationsTopic;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 
-/** Reads the records of the {@link ApplicationsTopic} one by one. Any user of the cluster may have written them (ADR 191). */
+/**
+ * Reads the records of the {@link ApplicationsTopic} one by one. Any user of the cluster may have written them
+ * (docs/internals/design/security.md).
+ */
 public final class AnnouncedRecords {
     /** An application id has at most 200 characters. */
     private static final int MAX_KEY_BYTES = 1_024;

@@ -15,7 +15,10 @@ import java.util.function.Predicate;
 
 /** Reads and writes a small compacted topic with one partition, whose keys and values are text. */
 public final class CompactedTopic {
-    /** Follows the id of a pipeline in the name of the topic with its own records. The engine uses only partition 0 of it (ADR 222). */
+    /**
+     * Follows the id of a pipeline in the name of the topic with its own records. The engine uses only partition 0 of
+     * it (docs/internals/design/pipelines.md).
+     */
     public static final String PIPELINE_SUFFIX = "-splashdam-records";
 
     /** The key that {@link #read} adds to definitions whose stores need a migration. They keep it until they have been migrated. */

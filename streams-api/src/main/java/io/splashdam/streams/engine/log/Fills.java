@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Holds the steps that were unfinished when an instance started. Tasks commit their progress to the topic of the store
- * definitions, where it never expires (ADR 133). Thread-safe.
+ * definitions, where it never expires (docs/internals/design/topology-changes.md). Thread-safe.
  */
 public final class Fills {
     public static final Fills NONE = new Fills("", List.of());

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records in a compacted topic for which partitions a group has committed offsets. A partition whose offset has expired
- * or has been deleted can thus be told from a new one (ADR 129).
+ * or has been deleted can thus be told from a new one (docs/internals/design/retention.md).
  *
  * <pre>
  *   key: &#64;offset GROUP TOPIC-PARTITION      value: the id of the topic

@@ -115,7 +115,10 @@ public interface LogClient extends LogConnection {
      */
     void createTopicIfAbsent(String topic, int partitions, Map<String, String> config);
 
-    /** Returns the settings of a new topic for records with event times, which may lie in the future (ADR 178). */
+    /**
+     * Returns the settings of a new topic for records with event times, which may lie in the future
+     * (docs/internals/design/time.md).
+     */
     static Map<String, String> forEventTimes(Map<String, String> config) {
         return EventTimeTopics.settings(config);
     }

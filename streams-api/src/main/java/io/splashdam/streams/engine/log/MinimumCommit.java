@@ -1,8 +1,9 @@
 package io.splashdam.streams.engine.log;
 
 /**
- * Defines the least work that a commit of a bounded run covers while more input is ready (ADR 246). A commit forwards the updates that
- * caches have merged, so the output of a small run would otherwise depend on the speed of the machine.
+ * Defines the least work that a commit of a bounded run covers while more input is ready
+ * (docs/internals/design/commits.md). A commit forwards the updates that caches have merged, so the output of a small
+ * run would otherwise depend on the speed of the machine.
  *
  * @param maxWaitMs the age of uncommitted work at which any number of records is enough
  */

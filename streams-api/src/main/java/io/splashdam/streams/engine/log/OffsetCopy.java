@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a copy of the offsets of a stopped group beside its {@link KnownPartitions}, because brokers of Apache Kafka let them expire
- * (ADR 258). The copy exists only while nothing changes the offsets, and is used only if the group has none.
+ * Keeps a copy of the offsets of a stopped group beside its {@link KnownPartitions}, because brokers of Apache Kafka
+ * let them expire (docs/internals/design/retention.md). The copy exists only while nothing changes the offsets, and is
+ * used only if the group has none.
  *
  * <pre>
  *   key: &#64;offset GROUP copy/TOPIC/PARTITION    value: TOPIC_ID OFFSET METADATA

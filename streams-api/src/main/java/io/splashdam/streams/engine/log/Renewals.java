@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Follows partition 1 of the announcements, which shows whether applications run (ADR 178). Its values are wall-clock times.
+ * Follows partition 1 of the announcements, which shows whether applications run (docs/internals/design/time.md). Its
+ * values are wall-clock times.
  *
  * <pre>
  *   shop                  the last renewal or orderly stop of any instance

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Reads the topic {@code APPLICATION_ID-splashdam-reset}, in which {@code splashdam reset} records its progress
- * (ADR 70). The topic exists only if the application has been reset.
+ * (docs/internals/design/recalculation.md). The topic exists only if the application has been reset.
  *
  * <pre>
  *   key: state            value: a {@link ResetState}

@@ -8,7 +8,8 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the latest snapshot of a source. Each transaction of the snapshot writes it to {@code ID-splashdam-records} (ADR 177).
+ * Describes the latest snapshot of a source. Each transaction of the snapshot writes it to {@code ID-splashdam-records}
+ * (docs/internals/design/time.md).
  *
  * <pre>
  *   key: load/SOURCE      value: number SPACE transactions SPACE ("open" | "ended")

@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stamps the metadata of an offset with the id of its topic. Offsets are committed by the name of the topic, so one
- * that is committed shortly after the topic was created again would otherwise skip records of the new topic (ADR 62).
+ * that is committed shortly after the topic was created again would otherwise skip records of the new topic
+ * (docs/internals/design/commits.md).
  *
  * <p>The name of a stamp depends on the cluster, the partition and the offset. A stamp therefore has no effect where
  * MirrorMaker or Kafka Streams has copied it to. Owned by one thread.

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the fields of a class that no examined record of an input has, which usually have a wrong name (ADR 229).
- * Thread-safe. The lock is only taken for samples.
+ * Finds the fields of a class that no examined record of an input has, which usually have a wrong name
+ * (docs/internals/design/serialization.md). Thread-safe. The lock is only taken for samples.
  */
 public final class AbsentFields {
     /** Fewer objects may lack a field by chance. */

@@ -5,8 +5,9 @@ import io.splashdam.broker.console.StepReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes the records of one task while somebody looks into one of its steps (ADR 232). It is called for all nodes of the task, by the
- * thread that runs the task. It must not block, throw an exception, or change a record.
+ * Observes the records of one task while somebody looks into one of its steps (docs/internals/design/monitoring.md). It
+ * is called for all nodes of the task, by the thread that runs the task. It must not block, throw an exception, or
+ * change a record.
  */
 public interface Probe {
     /** Gives access to a record. It is valid only during the call that receives it. */

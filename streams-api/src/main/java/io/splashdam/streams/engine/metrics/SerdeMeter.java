@@ -1,8 +1,8 @@
 package io.splashdam.streams.engine.metrics;
 
 /**
- * Shows the thread that takes samples whether another thread is in a serde (ADR 73). The codecs for Kafka's standard
- * serdes do not call it, because they are too fast to matter.
+ * Shows the thread that takes samples whether another thread is in a serde (docs/internals/design/monitoring.md). The
+ * codecs for Kafka's standard serdes do not call it, because they are too fast to matter.
  *
  * <p>Each thread writes its own meter, without synchronization; see {@link OperatorMeter}.
  */

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 
 /**
  * Shows other threads which operator of a task runs at the moment. They take samples, so that the task needs no clock
- * (ADR 73).
+ * (docs/internals/design/monitoring.md).
  *
  * <p>Written by the thread that runs the task, without synchronization; see {@link OperatorMeter}.
  */

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 /**
  * Runs the thread that looks at the tasks of an instance. Its samples give the busy time of operators, and find stuck
- * functions (ADR 73). Thread-safe.
+ * functions (docs/internals/design/monitoring.md). Thread-safe.
  */
 public final class AppMonitor {
     private static final long SAMPLE_INTERVAL_NS = 40_000_000;

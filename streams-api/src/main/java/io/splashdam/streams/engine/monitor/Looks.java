@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins and ends the looks into the steps of an instance (ADR 232). A task has a probe only while a look needs its records.
+ * Begins and ends the looks into the steps of an instance (docs/internals/design/monitoring.md). A task has a probe
+ * only while a look needs its records.
  *
  * <p>Thread-safe. The lock orders the requests of viewers and the checks of the monitor; stream threads never take it.
  */

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Combines the counts of the nodes to totals for each step, and derives what the operators do not count (ADR 193). Immutable. */
+/**
+ * Combines the counts of the nodes to totals for each step, and derives what the operators do not count
+ * (docs/internals/design/monitoring.md). Immutable.
+ */
 public final class StepTotals {
     private final ProcessorTopology topology;
     private final Map<String, NodeCounts> counts;

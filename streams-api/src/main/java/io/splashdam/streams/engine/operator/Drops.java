@@ -110,7 +110,8 @@ public final class Drops {
     }
 
     /**
-     * Counts a record that could have changed a released result (ADR 212). The record is not dropped.
+     * Counts a record that could have changed a released result (docs/internals/design/time.md). The record is not
+     * dropped.
      *
      * @param result describes that result; called for the first record only
      */

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the slot of a key in a store. A key that is a Java record is found by its object, so it is serialized only when it enters the
- * cache of the store, and not for each record (ADR 260). Other keys, and those that have bytes, are found by their bytes.
+ * cache of the store, and not for each record (docs/internals/design/exchange.md). Other keys, and those that have
+ * bytes, are found by their bytes.
  *
  * <p>The table has one place for each hash, and a new key replaces the one in its place. It is emptied when the store renumbers its
  * slots. Owned by the task's thread.

@@ -4,7 +4,10 @@ import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
-/** Takes back the dead letters of one step in one task when a user replays them (ADR 103). Owned by the task's thread. */
+/**
+ * Takes back the dead letters of one step in one task when a user replays them (docs/internals/design/errors.md). Owned
+ * by the task's thread.
+ */
 public interface ReplayTarget {
     /** Appended to the name of a step, gives the topic of its replays. */
     String TOPIC_SUFFIX = "-replay";

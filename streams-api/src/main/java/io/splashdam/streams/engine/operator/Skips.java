@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the single records that a user has allowed to be skipped (ADR 192). If such a record fails, it becomes a dead letter,
- * whatever the exception handlers say. Thread-safe.
+ * Holds the single records that a user has allowed to be skipped (docs/internals/design/errors.md). If such a record
+ * fails, it becomes a dead letter, whatever the exception handlers say. Thread-safe.
  *
  * @param checksValues true if an unreadable value must fail when it enters a task, even if no operator reads it. A store could
  *     otherwise keep it beyond the commit, after which it cannot be skipped

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the records that wait in or behind asynchronous calls, for the tasks that share a {@link Sequencer}. A commit
- * stores them, and after a restart they enter their places again, in their order (ADR 100). A record that cannot be
- * stored makes the commit wait.
+ * stores them, and after a restart they enter their places again, in their order (docs/internals/design/operators.md).
+ * A record that cannot be stored makes the commit wait.
  *
  * <pre>
  *   ~queue:4 number:8 ─► layout:4 place position row          the oldest record has the smallest key

@@ -1,6 +1,6 @@
 /**
  * The operators of a topology. Each operator processes one record and forwards its results at once, so a record passes
- * all operators of its task before the next one starts (ADR 60).
+ * all operators of its task before the next one starts (docs/internals/design/commits.md).
  *
  * <pre>
  *   Row: key value timestamp headers origin        bytes are deserialized at their first use

@@ -45,7 +45,10 @@ public final class PositionHeader {
         }
     }
 
-    /** Changes positions for a log in which their source records have other offsets (ADR 240). Owned by one thread. */
+    /**
+     * Changes positions for a log in which their source records have other offsets (docs/internals/design/backups.md).
+     * Owned by one thread.
+     */
     public static final class Mover {
         private final Map<Long, LongUnaryOperator> offsetsBySource = new HashMap<>();
         private final TimedPosition timed = new TimedPosition(new Position());

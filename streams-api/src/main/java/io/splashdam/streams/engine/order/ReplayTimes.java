@@ -6,8 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the logical times that keep the inputs of a replay in the order of the runs that first read them (ADR 213). Timestamps do not
- * change. The pipeline sets the times before its applications read a record. Thread-safe.
+ * Holds the logical times that keep the inputs of a replay in the order of the runs that first read them
+ * (docs/internals/design/start-order.md). Timestamps do not change. The pipeline sets the times before its applications
+ * read a record. Thread-safe.
  */
 public final class ReplayTimes {
     private volatile Map<TopicPartition, Ranges> partitions = Map.of();

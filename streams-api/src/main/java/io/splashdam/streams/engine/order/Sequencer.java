@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  *   prices ─────────────► │                                       │ ─► table     {@linkplain CallStages stage}
  * </pre>
  *
- * <p>A commit stores the queues, or waits until they are empty (ADR 100). Where {@linkplain Depths paths of different
- * lengths} meet in memory, exchanged records wait too: for the results of their source record that have a lower depth.
+ * <p>A commit stores the queues, or waits until they are empty (docs/internals/design/operators.md). Where
+ * {@linkplain Depths paths of different lengths} meet in memory, exchanged records wait too: for the results of their
+ * source record that have a lower depth.
  *
  * <p>Pure. Owned by the stream thread.
  */

@@ -10,9 +10,10 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the two headers of the records that sources copy. One names the {@link Snapshot} of a record (ADR 177).
- * The other gives a row its logical time, because its timestamp only says when it was read (ADR 224). The first byte
- * is no version of a {@link PositionHeader}, so these records have no writer.
+ * Writes and reads the two headers of the records that sources copy. One names the {@link Snapshot} of a record
+ * (docs/internals/design/time.md). The other gives a row its logical time, because its timestamp only says when it was
+ * read (docs/internals/design/start-order.md). The first byte is no version of a {@link PositionHeader}, so these
+ * records have no writer.
  *
  * <pre>
  *   splashdam.position   kind:1  number:8  pipeline TAB source    the first header of a record

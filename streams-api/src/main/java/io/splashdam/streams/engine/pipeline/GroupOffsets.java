@@ -19,8 +19,8 @@ import java.util.Set;
 
 /**
  * Keeps the offsets of a sink in its consumer group, with the protections that those of an application have. An offset does not
- * apply to a topic that has been created again (ADR 62), does not expire, and is not lost unnoticed (ADR 129). Owned by the
- * thread of the sink.
+ * apply to a topic that has been created again (docs/internals/design/commits.md), does not expire, and is not lost
+ * unnoticed (docs/internals/design/retention.md). Owned by the thread of the sink.
  */
 public final class GroupOffsets {
     private final String group;
@@ -105,7 +105,10 @@ public final class GroupOffsets {
         return renewal.renew(positions, nowMs);
     }
 
-    /** Holds the copies that keep the offsets of stopped applications and sinks beyond their expiry (ADR 258). Thread-safe. */
+    /**
+     * Holds the copies that keep the offsets of stopped applications and sinks beyond their expiry
+     * (docs/internals/design/retention.md). Thread-safe.
+     */
     public static final class Copies {
         private final LogClient logClient;
         private final List<OffsetCopy> copies = new ArrayList<>();

@@ -178,7 +178,8 @@ public final class ManagedApplication {
     }
 
     /**
-     * Says what it means for timers that no records arrive (ADR 228). The stream threads call the suppliers often.
+     * Says what it means for timers that no records arrive (docs/internals/design/timers.md). The stream threads call
+     * the suppliers often.
      *
      * @param isComplete returns false while a source has yet to copy what has happened
      * @param isService returns false in a run, where only records advance time

@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets only one version of a pipeline run at a time (ADR 263). Each process is a member of the group {@code ID-splashdam-version-running} from
- * before its checks until its parts have stopped. Its client id has the digest of its version, which others can read even during a rebalance.
+ * Lets only one version of a pipeline run at a time (docs/internals/design/topology-changes.md). Each process is a
+ * member of the group {@code ID-splashdam-version-running} from before its checks until its parts have stopped. Its
+ * client id has the digest of its version, which others can read even during a rebalance.
  *
  * <p>One thread calls {@link #tryToEnter}. Any thread may call the other methods.
  */

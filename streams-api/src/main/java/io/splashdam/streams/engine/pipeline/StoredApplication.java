@@ -196,8 +196,8 @@ public record StoredApplication(LogClient logClient, String id) {
     }
 
     /**
-     * Deletes the {@link #definitions} except those with which a rescaled application gets the same tasks again (ADR 160). These
-     * stay in their topic, so an interruption cannot lose them.
+     * Deletes the {@link #definitions} except those with which a rescaled application gets the same tasks again
+     * (docs/internals/design/backups.md). These stay in their topic, so an interruption cannot lose them.
      */
     public void keepOnlyRescale() {
         Set<String> needed =
@@ -307,7 +307,10 @@ public record StoredApplication(LogClient logClient, String id) {
         var _ = hasBeenReset();
     }
 
-    /** Records how far the application has come before a reset, so that the rows of its next start follow these events (ADR 224). */
+    /**
+     * Records how far the application has come before a reset, so that the rows of its next start follow these events
+     * (docs/internals/design/start-order.md).
+     */
     public void keepProgress() {
         mark(InputHistory.read(logClient, id).entries());
     }

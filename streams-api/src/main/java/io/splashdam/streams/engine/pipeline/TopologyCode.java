@@ -16,7 +16,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a topology and the code that has built it, so that a pipeline can notice edits (ADR 188). Used by one thread. */
+/**
+ * Describes a topology and the code that has built it, so that a pipeline can notice edits
+ * (docs/internals/design/recalculation.md). Used by one thread.
+ */
 public final class TopologyCode {
     private final ProcessorTopology topology;
     private final TopologyBuilder builder;

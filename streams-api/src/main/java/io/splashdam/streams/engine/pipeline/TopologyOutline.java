@@ -229,7 +229,10 @@ public final class TopologyOutline {
         return !topology.storeNames().isEmpty();
     }
 
-    /** Returns the number of threads that the tasks of the state are to follow (ADR 227), or 0 if they do not. */
+    /**
+     * Returns the number of threads that the tasks of the state are to follow (docs/internals/design/exchange.md), or 0
+     * if they do not.
+     */
     public int followedThreads(LogClient logClient) {
         Semantics semantics = new AppSettings(config).semantics(logClient, null, topology);
         return TaskLimit.followsThreads(topology, semantics)

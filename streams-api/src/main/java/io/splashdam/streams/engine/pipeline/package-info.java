@@ -1,6 +1,7 @@
 /**
  * Answers the questions that the module {@code pipeline} has about the engine, in plain values. That module uses this package,
- * the ports of {@code engine.log}, and a few formats of records. Its {@code ArchitectureTest} lists these classes (ADR 225).
+ * the ports of {@code engine.log}, and a few formats of records. Its {@code ArchitectureTest} lists these classes
+ * (docs/internals/design/pipelines.md).
  *
  * <pre>
  *   a topology              TopologyOutline: its topics and stores     TopologyCode: what its fingerprint covers

@@ -5,10 +5,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Lets new topics accept event times in the future (ADR 178). The brokers' default of one hour is meant for the clocks of
- * producers. An event time comes from the data, and a single wrong one would stop an application at each start.
+ * Lets new topics accept event times in the future (docs/internals/design/time.md). The brokers' default of one hour is
+ * meant for the clocks of producers. An event time comes from the data, and a single wrong one would stop an
+ * application at each start.
  *
- * <p>Our brokers also count the retention of such a topic from the time of writing, so old events do not expire at once (ADR 186).
+ * <p>Our brokers also count the retention of such a topic from the time of writing, so old events do not expire at once
+ * (docs/internals/design/retention.md).
  */
 public final class EventTimeTopics {
     public static final String AFTER_MAX_MS = "message.timestamp.after.max.ms";

@@ -28,7 +28,10 @@ public record Layout(Map<String, String> entries) {
     /** Begins the entry with the partitions that a rescale has given a repartition topic. They outlast its stores. */
     public static final String PARTITIONS = "partitions.";
 
-    /** Is present while stores may have a single task only because the application has had a single thread (ADR 227). */
+    /**
+     * Is present while stores may have a single task only because the application has had a single thread
+     * (docs/internals/design/exchange.md).
+     */
     public static final String ONE_THREAD = "one-thread";
 
     /** Copies the entries. */

@@ -18,7 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which stores of an application get more tasks, and plans the application with them (ADR 160). Has no side effects. */
+/**
+ * Decides which stores of an application get more tasks, and plans the application with them
+ * (docs/internals/design/backups.md). Has no side effects.
+ */
 public final class MoreTasks {
     private final Draft before;
     private final Map<Integer, Integer> earlierTasks;

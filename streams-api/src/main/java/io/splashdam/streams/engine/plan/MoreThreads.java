@@ -9,7 +9,8 @@ import java.util.function.ToIntFunction;
 
 /**
  * Replaces the local exchange of an embedded application by the packed one, if more of its threads can then work and the
- * results stay the same (ADR 198). It is the last pass and changes no graph, so the state fits both exchanges.
+ * results stay the same (docs/internals/design/exchange.md). It is the last pass and changes no graph, so the state
+ * fits both exchanges.
  */
 final class MoreThreads {
     private MoreThreads() {}

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Keeps windows open if nothing in the topology needs them to close, so that a late record corrects its window. They stay open as
- * long as their store retains them, and a store without a retention of its own gets {@code windows.open.ms} (ADR 256).
+ * long as their store retains them, and a store without a retention of its own gets {@code windows.open.ms}
+ * (docs/internals/design/time.md).
  */
 final class OpenWindows {
     /** Is longer than any time, and can still be added to one. */

@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 
 /**
  * The pass that limits the tasks behind a repartitioning, because their memory and work grow with writers × readers
- * (docs/internals/order.md#the-planner). With one thread, the limit for state can be one task (ADR 227). Numbers that the
- * program, a joined input or an earlier run has determined stay as they are.
+ * (docs/internals/order.md#the-planner). With one thread, the limit for state can be one task
+ * (docs/internals/design/exchange.md). Numbers that the program, a joined input or an earlier run has determined stay
+ * as they are.
  */
 public final class TaskLimit {
     public static final int MAX_TASKS = 32;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Says how many threads of an instance can work (ADR 198). Immutable. */
+/** Says how many threads of an instance can work (docs/internals/design/exchange.md). Immutable. */
 public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan tasks, ExchangeMode exchange) {
     private static final Set<OperatorKind> STATELESS = EnumSet.of(
             OperatorKind.PASS,

@@ -8,7 +8,10 @@ import io.splashdam.streams.errors.StateStoreMigratedException;
 import io.splashdam.streams.errors.StateStoreNotAvailableException;
 import java.util.function.Function;
 
-/** Reads a store of a running task on the caller's thread, until the task is closed (ADR 61). Thread-safe. */
+/**
+ * Reads a store of a running task on the caller's thread, until the task is closed (docs/internals/design/stores.md).
+ * Thread-safe.
+ */
 record ActivePartition(StreamThread thread, RawStore store, int partition, int partitions) implements SharedStore {
     @Override
     public <R> R read(Function<RawStore, R> query) {

@@ -13,8 +13,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the databases of the tasks of one sub-topology on several threads, because each one waits for the disk several times
- * (ADR 206). The first task shows which stores are on disk.
+ * Opens the databases of the tasks of one sub-topology on several threads, because each one waits for the disk several
+ * times (docs/internals/design/stores.md). The first task shows which stores are on disk.
  *
  * <p>Owned by the thread that builds the tasks.
  */

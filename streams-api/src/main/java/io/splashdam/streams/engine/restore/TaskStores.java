@@ -46,7 +46,7 @@ public final class TaskStores {
     /** How long changelogs keep deletions. A store that was not updated for longer is restored from the beginning. */
     private static final long DELETE_RETENTION_MS = 86_400_000;
 
-    /** Apache Kafka compacts only full segments, which have 1 GiB by default (ADR 130). */
+    /** Apache Kafka compacts only full segments, which have 1 GiB by default (docs/internals/design/retention.md). */
     private static final int SEGMENT_BYTES = 64 << 20;
 
     private final TaskPlan taskPlan;

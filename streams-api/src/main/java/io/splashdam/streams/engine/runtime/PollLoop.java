@@ -44,7 +44,10 @@ final class PollLoop {
     private long awaitingSinceMs;
     private boolean hasWarned;
 
-    /** @param hasMinimumCommit returns true if the commits follow the rule of bounded runs (ADR 246) */
+    /**
+     * @param hasMinimumCommit returns true if the commits follow the rule of bounded runs
+     *     (docs/internals/design/commits.md)
+     */
     PollLoop(
             ThreadTasks tasks,
             CommitSchedule schedule,

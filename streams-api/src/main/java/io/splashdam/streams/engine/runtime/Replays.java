@@ -25,8 +25,8 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes replayed dead letters to the {@code retry} steps of a thread's tasks (ADR 103). The console writes them to a
- * topic with one partition:
+ * Passes replayed dead letters to the {@code retry} steps of a thread's tasks (docs/internals/design/errors.md). The
+ * console writes them to a topic with one partition:
  *
  * <pre>
  *   STEP-replay    key: TASK_PARTITION/CHANGELOG_TOPIC_ID    value, timestamp, headers: those of the letter

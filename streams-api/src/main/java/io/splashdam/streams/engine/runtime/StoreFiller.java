@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills the new stores of an engine's tasks, and compares tables with their topics, one step and one task at a time (ADR 133). The engine processes no input
- * meanwhile, so the tables do not change while they are read. Owned by the engine's thread.
+ * Fills the new stores of an engine's tasks, and compares tables with their topics, one step and one task at a time
+ * (docs/internals/design/topology-changes.md). The engine processes no input meanwhile, so the tables do not change
+ * while they are read. Owned by the engine's thread.
  */
 final class StoreFiller implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StoreFiller.class);

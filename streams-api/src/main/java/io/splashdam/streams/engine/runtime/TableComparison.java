@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the rows of a task's table whose keys its topic no longer has. Compaction keeps the last record of each key, unless that is
- * a tombstone. A row without any record has therefore been deleted while the application was not reading (ADR 258).
+ * a tombstone. A row without any record has therefore been deleted while the application was not reading
+ * (docs/internals/design/retention.md).
  *
  * <pre>
  *   for each share of the rows:   hash their keys ─► mark those that the topic has ─► delete the others

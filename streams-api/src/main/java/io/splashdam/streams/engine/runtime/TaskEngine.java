@@ -147,8 +147,8 @@ public final class TaskEngine implements AutoCloseable {
     }
 
     /**
-     * Lets up to {@code count} more threads run the stateless tasks before a repartitioning in memory (ADR 57). Must be
-     * called directly after {@link #start}.
+     * Lets up to {@code count} more threads run the stateless tasks before a repartitioning in memory
+     * (docs/internals/design/exchange.md). Must be called directly after {@link #start}.
      */
     public void startWorkers(int count) {
         taskExecutor.startWorkers(count);

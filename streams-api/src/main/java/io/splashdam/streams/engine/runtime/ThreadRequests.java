@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may add or reject a request. Only the stream thread calls {@link #onNewEngine} and {@link #run}.
  */
 final class ThreadRequests {
-    /** Large caches are written in steps of about this size, because no records are processed meanwhile (ADR 92). */
+    /**
+     * Large caches are written in steps of about this size, because no records are processed meanwhile
+     * (docs/internals/design/stores.md).
+     */
     private static final long WRITE_STEP_BYTES = 8L << 20;
 
     /** Between two steps, the thread catches up with its input for this long. */

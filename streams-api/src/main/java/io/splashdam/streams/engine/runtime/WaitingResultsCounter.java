@@ -3,7 +3,10 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.streams.engine.task.Task;
 import java.time.InstantSource;
 
-/** Decides when the tasks of a thread count their waiting results (ADR 176). Owned by the stream thread. */
+/**
+ * Decides when the tasks of a thread count their waiting results (docs/internals/design/operators.md). Owned by the
+ * stream thread.
+ */
 final class WaitingResultsCounter {
     private static final long MIN_PAUSE_MS = 1_000;
 

@@ -10,7 +10,8 @@
  * </pre>
  *
  * <p>Each stream thread owns its engine, the tasks of this engine, its source and its transaction. Threads share no
- * state, except the global stores. Queries read the stores on the threads of their callers (ADR 61).
+ * state, except the global stores. Queries read the stores on the threads of their callers
+ * (docs/internals/design/stores.md).
  */
 @NullMarked
 package io.splashdam.streams.engine.runtime;

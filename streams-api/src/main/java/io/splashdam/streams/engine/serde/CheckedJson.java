@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes JSON to stores and repartition topics, and refuses an object that would behave differently after it has been
- * read (ADR 180). Thread-safe.
+ * read (docs/internals/design/serialization.md). Thread-safe.
  */
 public record CheckedJson<T>(CodecSerde<T> json, Class<T> type, JsonDoubts doubts, boolean isKey)
         implements CodecSerde<T> {

@@ -108,8 +108,9 @@ public interface Codec<T> {
 
     /**
      * Returns the codec for stores and repartition topics. It writes the same bytes, except that the decimals in keys lose their
-     * trailing zeros. It refuses an object that would not be read as it was written (ADR 180), and reads a missing primitive
-     * field as 0 (ADR 229). Each call has the same result.
+     * trailing zeros. It refuses an object that would not be read as it was written
+     * (docs/internals/design/serialization.md), and reads a missing primitive field as 0. Each call has the same
+     * result.
      */
     default Codec<T> forState() {
         return this;

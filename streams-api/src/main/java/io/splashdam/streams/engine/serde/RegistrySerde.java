@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calls the methods of a {@code SchemaSerde} of {@code splashdam-schemas}, which documents them. They are called by name,
  * because neither artifact depends on the other, and the jar that replaces Kafka Streams renames every interface of this
- * one (ADR 116). Thread-safe.
+ * one (docs/internals/design/schemas.md). Thread-safe.
  *
  * @param serde is also its own serializer and deserializer
  */

@@ -12,9 +12,9 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the header that names the line from which a source has read a record (ADR 182), for messages.
- * A source can put a mark before it, by which it finds its records in the topic (ADR 217).
- * Functions and sinks do not see it, because {@link PositionHeader#remove} removes it.
+ * Writes and reads the header that names the line from which a source has read a record
+ * (docs/internals/design/files.md), for messages. A source can put a mark before it, by which it finds its records in
+ * the topic. Functions and sinks do not see it, because {@link PositionHeader#remove} removes it.
  *
  * <pre>
  *   _sdl   orders.csv:17      UTF-8; the name of the file without its directory, and the first line of the record

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes a record to the only task behind an exchange in memory as it is: its key and value stay the objects or bytes that they are,
- * and nothing is hashed or copied (ADR 260). Owned by the task's thread.
+ * and nothing is hashed or copied (docs/internals/design/exchange.md). Owned by the task's thread.
  */
 final class ExchangeCall {
     private static final Field UNREAD = Field.of(new byte[0], OmittedValueSerde.INSTANCE);

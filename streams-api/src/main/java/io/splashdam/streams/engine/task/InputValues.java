@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.SerializationException;
 
-/** Checks that the values of an input fit their class (ADRs 182 and 229). Owned by the task's thread. */
+/**
+ * Checks that the values of an input fit their class (docs/internals/design/serialization.md). Owned by the task's
+ * thread.
+ */
 final class InputValues {
     /** So many records are all examined, as long as a field has not occurred. */
     private static final int FIRST_RECORDS = 1_000;

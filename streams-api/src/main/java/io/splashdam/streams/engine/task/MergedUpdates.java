@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the records for a sink until the commit. A record replaces the previous one of the same table row if both have the
- * same new key, and takes the later place (ADR 164).
+ * same new key, and takes the later place (docs/internals/design/operators.md).
  *
  * <p>Owned by the task's thread.
  */

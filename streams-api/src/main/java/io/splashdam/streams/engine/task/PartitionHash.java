@@ -9,7 +9,10 @@ import java.nio.ByteOrder;
  * number of partitions.
  */
 public final class PartitionHash {
-    /** Begins the type tag of a key, in ISO 8859-1 (ADR 150). It is too long to occur by chance. */
+    /**
+     * Begins the type tag of a key, in ISO 8859-1 (docs/internals/design/serialization.md). It is too long to occur by
+     * chance.
+     */
     public static final String KEY_TAG = "\377key of ";
 
     private static final int SEED = 0x9747b28c;

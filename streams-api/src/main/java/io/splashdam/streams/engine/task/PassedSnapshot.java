@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Names the snapshot that a thread reads once in each partition of an output. A later application that extracts event times
- * can then wait for that snapshot (ADR 177). Owned by the task's thread.
+ * can then wait for that snapshot (docs/internals/design/time.md). Owned by the task's thread.
  */
 final class PassedSnapshot {
     private final Supplier<@Nullable Snapshot> latestSnapshot;

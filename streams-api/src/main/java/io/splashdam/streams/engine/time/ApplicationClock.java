@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * Says whether the wall clock may advance the event time of an instance, and collects the progress of its operators with timers over all their
- * tasks (ADR 228). Thread-safe.
+ * tasks (docs/internals/design/timers.md). Thread-safe.
  */
 public final class ApplicationClock {
     private static final String LAG = "lag";

@@ -10,8 +10,9 @@ import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Guesses which records are still on their way to a topic (ADR 175). Time advances to a timestamp only when no record up to that
- * timestamp has arrived for the length of the wait, and when the wall clock has passed it by the wait.
+ * Guesses which records are still on their way to a topic (docs/internals/design/time.md). Time advances to a timestamp
+ * only when no record up to that timestamp has arrived for the length of the wait, and when the wall clock has passed
+ * it by the wait.
  *
  * <pre>
  *   wall clock    10  11  12  13  14  15      the wait is 2

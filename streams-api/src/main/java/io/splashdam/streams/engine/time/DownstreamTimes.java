@@ -18,7 +18,8 @@ import java.util.function.Function;
 
 /**
  * Keeps the stream times of the tasks behind a repartitioning in memory, and of their operators, across restarts. These
- * tasks have no offsets, so each of them uses the metadata of one input of the engine (ADR 50).
+ * tasks have no offsets, so each of them uses the metadata of one input of the engine
+ * (docs/internals/design/kafka-streams.md).
  *
  * <pre>
  *   &#64;HASH_PARTITION   the time of a task, by its first store or else its topic: ids of tasks change with the topology

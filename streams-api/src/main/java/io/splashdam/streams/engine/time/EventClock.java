@@ -195,7 +195,8 @@ public final class EventClock {
     }
 
     /**
-     * Declares that most watermarks change nothing for the node, so that it need not receive them (ADR 168).
+     * Declares that most watermarks change nothing for the node, so that it need not receive them
+     * (docs/internals/design/time.md).
      *
      * @param afterMs returns, for the node's time, the least watermark that can cause a result or make a record late
      */

@@ -59,7 +59,7 @@ public final class GroupClock {
     private long committedAtMs;
     private boolean isPostponed;
 
-    /** Before this logical time, no watermark closes a window or has another effect (ADR 168). */
+    /** Before this logical time, no watermark closes a window or has another effect (docs/internals/design/time.md). */
     private long quietUntilMs = Long.MIN_VALUE;
 
     /** A hold needs a further pass over the tasks for each topic that leads back to an earlier task. */

@@ -11,7 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Holds time for the records of an input partition that have not been processed, so that they cannot become late (ADR 175).
+ * Holds time for the records of an input partition that have not been processed, so that they cannot become late
+ * (docs/internals/design/time.md).
  *
  * <pre>
  *   processed │ in the log, scanned                          │ on their way

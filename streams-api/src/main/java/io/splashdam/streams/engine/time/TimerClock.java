@@ -12,7 +12,8 @@ import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Says up to which time the input of an operator with timers has been read (ADR 261). A timer fires only when that time has passed it.
+ * Says up to which time the input of an operator with timers has been read (docs/internals/design/timers.md). A timer
+ * fires only when that time has passed it.
  *
  * <ul>
  *   <li>An input has been read up to its newest record, in whichever task. Of several inputs, the slowest one counts.

@@ -29,9 +29,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes records and timers to a {@link KeyFunction} in the order of their event times (ADR 228). A record is due when no older record can arrive,
- * and a timer when no record of its own time can arrive either. The {@link TimerClock} and the holds of the inputs decide that, so a sorted
- * backlog never enters the queue.
+ * Passes records and timers to a {@link KeyFunction} in the order of their event times
+ * (docs/internals/design/timers.md). A record is due when no older record can arrive, and a timer when no record of its
+ * own time can arrive either. The {@link TimerClock} and the holds of the inputs decide that, so a sorted backlog never
+ * enters the queue.
  *
  * <p>Owned by the task's thread.
  */

@@ -1,5 +1,6 @@
 /**
- * Implements the operator with state and timers for each key, and the two operators on top of it (ADRs 228 and 261).
+ * Implements the operator with state and timers for each key, and the two operators on top of it
+ * (docs/internals/design/timers.md).
  *
  * <pre>
  *   record ─► due? ─ yes ──────────────────────┐

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Defines the store for the records that wait for asynchronous calls (ADR 100). A sub-topology with such a call has one.
- * It belongs to no node, and is not among the {@linkplain ProcessorTopology#storeNames stores of the application}.
+ * Defines the store for the records that wait for asynchronous calls (docs/internals/design/operators.md). A
+ * sub-topology with such a call has one. It belongs to no node, and is not among the
+ * {@linkplain ProcessorTopology#storeNames stores of the application}.
  */
 public final class CallStore {
     private static final String PREFIX = "KSTREAM-CALLS-";

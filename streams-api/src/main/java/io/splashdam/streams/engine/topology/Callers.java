@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which code of the application has built a topology, so that a pipeline can notice its edits (ADR 188). Owned by
- * the thread that builds.
+ * Records which code of the application has built a topology, so that a pipeline can notice its edits
+ * (docs/internals/design/recalculation.md). Owned by the thread that builds.
  */
 public final class Callers {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);

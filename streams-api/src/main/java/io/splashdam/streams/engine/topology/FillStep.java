@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes one pass over the rows of a table, which each task of a sub-topology makes once (ADR 133).
+ * Describes one pass over the rows of a table, which each task of a sub-topology makes once
+ * (docs/internals/design/topology-changes.md).
  *
  * @param stores the stores that the rows are meant for
  * @param path the nodes that the rows pass. Other children of these nodes get nothing
@@ -34,7 +35,10 @@ public record FillStep(
         REPARTITION,
         /** Passes the rows of a table to {@code toStream}, and so to all operators behind it. */
         STREAM,
-        /** Deletes the rows of a table whose keys its compacted input no longer has (ADR 258). All later operators get the deletions. */
+        /**
+         * Deletes the rows of a table whose keys its compacted input no longer has
+         * (docs/internals/design/retention.md). All later operators get the deletions.
+         */
         COMPARE
     }
 

@@ -3,7 +3,10 @@ package io.splashdam.streams.engine.topology;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Says where the keys of a store contain the key of the record, so that its entries can move to other tasks (ADR 160). */
+/**
+ * Says where the keys of a store contain the key of the record, so that its entries can move to other tasks
+ * (docs/internals/design/backups.md).
+ */
 public interface KeyLayout {
     /** The store uses the key of the record. */
     KeyLayout PLAIN = key -> key;

@@ -3,7 +3,8 @@ package io.splashdam.streams.engine.topology;
 import java.util.List;
 
 /**
- * Describes how the rows of a table reach a store or a stream, so that a new one can be filled (ADR 133).
+ * Describes how the rows of a table reach a store or a stream, so that a new one can be filled
+ * (docs/internals/design/topology-changes.md).
  *
  * @param store empty for {@code toStream}
  * @param path the nodes behind the table, up to the writer of the store or to the sink of its repartitioning

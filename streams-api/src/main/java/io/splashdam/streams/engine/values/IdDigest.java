@@ -31,8 +31,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces an id of {@code deduplicate} to 128 bits: the first half of the SHA-256 of its classes and fields (ADR 226). Objects of
- * different classes, such as {@code Deposit(a, 5)} and {@code Withdrawal(a, 5)}, are different ids.
+ * Reduces an id of {@code deduplicate} to 128 bits: the first half of the SHA-256 of its classes and fields
+ * (docs/internals/design/operators.md). Objects of different classes, such as {@code Deposit(a, 5)} and
+ * {@code Withdrawal(a, 5)}, are different ids.
  *
  * <p>Stores contain digests, so the hashed bytes must not change. Owned by one thread.
  */

@@ -1,6 +1,6 @@
 /**
- * Examines the objects of an application, so that they behave after a store or a repartitioning as they did before (ADR
- * 180). Thread-safe. Depends only on Jackson.
+ * Examines the objects of an application, so that they behave after a store or a repartitioning as they did before
+ * (docs/internals/design/serialization.md). Thread-safe. Depends only on Jackson.
  *
  * <pre>
  *   object ─► JsonDoubts ── no doubt ──────────────────────────► write the JSON

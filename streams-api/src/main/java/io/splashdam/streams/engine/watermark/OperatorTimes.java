@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Keeps the stream times of a task's operators across restarts, so that closed windows stay closed. The time of an
  * operator can be far behind that of its task, for example after a filter. The times are committed with the offsets
- * (ADR 50).
+ * (docs/internals/design/kafka-streams.md).
  *
  * <p>Owned by the task's thread.
  */

@@ -44,7 +44,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Verifies at every depth that a stored value behaves as it did before, or that its write names the field (ADR 180). */
+/**
+ * Verifies at every depth that a stored value behaves as it did before, or that its write names the field
+ * (docs/internals/design/serialization.md).
+ */
 class ValuesComeBackTest {
     record Score(String player, long points) {
         static final Comparator<Score> BY_POINTS = Comparator.comparingLong(Score::points);

@@ -54,7 +54,10 @@ interface Item {
             return values()[Math.floorMod(number, values().length)];
         }
 
-        /** Returns true if a store or a repartitioning refuses these items, because their JSON loses a part (ADR 180). */
+        /**
+         * Returns true if a store or a repartitioning refuses these items, because their JSON loses a part
+         * (docs/internals/design/serialization.md).
+         */
         boolean isRefusedAsState() {
             return this == IGNORED_COMPONENT || this == NARROWED_NUMBER;
         }

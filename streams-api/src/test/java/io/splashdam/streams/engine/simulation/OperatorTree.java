@@ -199,7 +199,7 @@ final class OperatorTree {
                 : table;
     }
 
-    /** With the default retention, Kafka Streams loses final results (ADR 66). */
+    /** With the default retention, Kafka Streams loses final results (docs/internals/design/stores.md). */
     private <S extends StateStore> Materialized<String, String, S> store(boolean isOnClose) {
         Materialized<String, String, S> store = Materialized.as(name("store"));
         // The kind of store determines the order of sessions with the same end.

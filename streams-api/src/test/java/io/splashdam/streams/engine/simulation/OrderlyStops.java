@@ -12,8 +12,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Closes an application that writes the input of another one, records that stop, and starts the application again (ADR 178). This
- * happens once or twice. A stop is shorter than {@link Chain#MAX_WAIT_MS}, so no record may be late.
+ * Closes an application that writes the input of another one, records that stop, and starts the application again
+ * (docs/internals/design/time.md). This happens once or twice. A stop is shorter than {@link Chain#MAX_WAIT_MS}, so no
+ * record may be late.
  */
 final class OrderlyStops implements Disruption {
     /** The simulated instances count as the threads of one process, so their crashes leave no entries. */

@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 
 /**
- * Generates an operator with timers, which windows may follow (ADR 228). The input has any order. Without windows or watermarks, nothing ends it, so the
- * last timers fire only because the wall clock passes. Plain loops give the results.
+ * Generates an operator with timers, which windows may follow (docs/internals/design/timers.md). The input has any
+ * order. Without windows or watermarks, nothing ends it, so the last timers fire only because the wall clock passes.
+ * Plain loops give the results.
  */
 final class RandomTimers {
     private static final String MARK = "mark";

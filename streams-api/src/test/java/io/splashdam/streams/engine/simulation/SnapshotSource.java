@@ -18,8 +18,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Writes the input as one to three snapshots while the applications run, like the source of a pipeline (ADR 177). Each snapshot is unsorted,
- * but newer than the one before. The source needs several transactions for a snapshot, pauses between them, and restarts.
+ * Writes the input as one to three snapshots while the applications run, like the source of a pipeline
+ * (docs/internals/design/time.md). Each snapshot is unsorted, but newer than the one before. The source needs several
+ * transactions for a snapshot, pauses between them, and restarts.
  */
 final class SnapshotSource implements Disruption {
     private static final Snapshot.Origin ORIGIN = new Snapshot.Origin("files", "source");

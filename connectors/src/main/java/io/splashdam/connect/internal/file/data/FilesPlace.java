@@ -15,9 +15,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that a source has moved to a machine with another copy of its files (ADR 245). A file that differs from what was read
- * is an edit only if it is newer. All machines see the same bucket, so nothing is recorded for one.
- * Immutable.
+ * Notices that a source has moved to a machine with another copy of its files (docs/internals/design/files.md). A file
+ * that differs from what was read is an edit only if it is newer. All machines see the same bucket, so nothing is
+ * recorded for one. Immutable.
  *
  * <pre>
  *   #place   the time of the listing, the host with the real path of the folder, and the pattern; each in a line

@@ -11,9 +11,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a service read appended lines without first checking all earlier content of a large file (ADR 195). It compares only the
- * last bytes at once, and checks a piece of the rest at each listing. The position stays racy until such a check has covered
- * the unchanged file, so a restart checks the file again. Owned by one thread.
+ * Lets a service read appended lines without first checking all earlier content of a large file
+ * (docs/internals/design/files.md). It compares only the last bytes at once, and checks a piece of the rest at each
+ * listing. The position stays racy until such a check has covered the unchanged file, so a restart checks the file
+ * again. Owned by one thread.
  */
 final class GrowingFiles {
     /** Checking a smaller file takes less than a millisecond. */

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Wakes a source up when the operating system has reported writes to its files, and these writes have paused (ADR 195). The source
- * still polls, because many file systems report nothing. Owned by the thread of the source; another thread waits for the events.
+ * Wakes a source up when the operating system has reported writes to its files, and these writes have paused
+ * (docs/internals/design/files.md). The source still polls, because many file systems report nothing. Owned by the
+ * thread of the source; another thread waits for the events.
  */
 public final class WriteEvents implements AutoCloseable {
     private static final Logger log = EscapingLogger.of(WriteEvents.class);

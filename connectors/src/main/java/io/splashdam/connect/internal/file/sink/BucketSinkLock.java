@@ -27,8 +27,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the open files of a sink in temporary files, and publishes each of them with a conditional write of {@code .written-ID}
- * (ADR 239). A new writer changes that object first, so a former writer can publish nothing further.
+ * Keeps the open files of a sink in temporary files, and publishes each of them with a conditional write of
+ * {@code .written-ID} (docs/internals/design/files.md). A new writer changes that object first, so a former writer can
+ * publish nothing further.
  *
  * <pre>
  *   append to a temporary file ─► upload to .staged-ID/FOLDER ─► .written-ID has the file and FOLDER ─► moved to the final names

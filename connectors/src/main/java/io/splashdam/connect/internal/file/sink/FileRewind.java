@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sets the latest files of a sink aside, and keeps the facts that this needs (ADR 187). The caller holds the lock of the sink.
+ * Sets the latest files of a sink aside, and keeps the facts that this needs (docs/internals/design/files.md). The
+ * caller holds the lock of the sink.
  *
  * <pre>
  *   .skipped-ID       the withdrawn offsets that the files do not contain, as in orders-0 100-199,350-400

@@ -10,8 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Exchanges the files of a sink for staged ones (ADR 187). In {@code .replacement-ID}, the staged {@code .written-ID} changes its name to
- * say how far the exchange is, so that {@link #resume} can finish it after a crash. No folder is renamed, because a bucket cannot do that.
+ * Exchanges the files of a sink for staged ones (docs/internals/design/files.md). In {@code .replacement-ID}, the
+ * staged {@code .written-ID} changes its name to say how far the exchange is, so that {@link #resume} can finish it
+ * after a crash. No folder is renamed, because a bucket cannot do that.
  *
  * <pre>
  *   in "writing" ─ commit ─► complete ─ the old files go to "old" ─► moving ─ the new files go to the directory ─► (none)

@@ -8,7 +8,10 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 
-/** Records in the file {@code .log-PIPELINE} from which log a pipeline has written its files (ADR 214). */
+/**
+ * Records in the file {@code .log-PIPELINE} from which log a pipeline has written its files
+ * (docs/internals/design/connectors.md).
+ */
 public record FolderOwner(Location directory, String pipeline) {
     /** Implements {@code FileSink.owner}. */
     public Optional<String> find() throws IOException {

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the values in the columns that a sink does not write, while a {@link DirectReplacement} replaces all rows (ADR 244). Owned by
- * the thread of the connector's task.
+ * Keeps the values in the columns that a sink does not write, while a {@link DirectReplacement} replaces all rows
+ * (docs/internals/design/databases.md). Owned by the thread of the connector's task.
  *
  * <pre>
  *   old rows ──────────────────────► temporary table ─┐

@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/** Writes many rows to MySQL with each statement, whatever the settings of the driver are (ADR 233). Owned by the thread of the connector's task. */
+/**
+ * Writes many rows to MySQL with each statement, whatever the settings of the driver are
+ * (docs/internals/design/databases.md). Owned by the thread of the connector's task.
+ */
 final class MysqlWriter {
     /** The largest number of MySQL. A statement adds 1 to it, and fails, instead of overwriting a row with another key. */
     static final String MAX_NUMBER = "18446744073709551615";

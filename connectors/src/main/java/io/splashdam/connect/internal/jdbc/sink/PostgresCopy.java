@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Inserts many new rows with PostgreSQL's {@code COPY}, if that has the result of their single statements (ADR 196). An attempt that
- * fails changes nothing, so the single statements handle existing keys and bad rows. Owned by the thread of the connector's task.
+ * Inserts many new rows with PostgreSQL's {@code COPY}, if that has the result of their single statements
+ * (docs/internals/design/databases.md). An attempt that fails changes nothing, so the single statements handle existing
+ * keys and bad rows. Owned by the thread of the connector's task.
  */
 final class PostgresCopy {
     private static final Logger log = EscapingLogger.of(PostgresCopy.class);

@@ -23,7 +23,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the values of JSON whose text PostgreSQL does not read: arrays, remote years, and Debezium's forms (ADR 156). */
+/**
+ * Converts the values of JSON whose text PostgreSQL does not read: arrays, remote years, and Debezium's forms
+ * (docs/internals/design/databases.md).
+ */
 final class PostgresText {
     /** A year of ISO 8601 with a sign, or the year 0, which is 1 BC. */
     private static final Pattern REMOTE_YEAR = Pattern.compile("([+-]\\d{4,10}|0000)(-\\d\\d-.*)");

@@ -10,8 +10,9 @@ import java.util.Collection;
 import org.slf4j.Logger;
 
 /**
- * Ends the transaction of an earlier instance of a sink whose machine is lost (ADR 234). Each transaction of a sink locks its offsets
- * before any row, so the lock on an offset identifies that session. Owned by the thread of the connector's task.
+ * Ends the transaction of an earlier instance of a sink whose machine is lost (docs/internals/design/databases.md).
+ * Each transaction of a sink locks its offsets before any row, so the lock on an offset identifies that session. Owned
+ * by the thread of the connector's task.
  */
 final class Predecessors {
     private static final Logger log = EscapingLogger.of(Predecessors.class);

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Gives a benchmark an empty copy of a sink's table in a temporary file of SQLite (ADR 209). The real file is only read. Sinks that
- * share a real file also share the temporary one. Owned by the thread of the command.
+ * Gives a benchmark an empty copy of a sink's table in a temporary file of SQLite
+ * (docs/internals/design/benchmarks.md). The real file is only read. Sinks that share a real file also share the
+ * temporary one. Owned by the thread of the command.
  */
 public final class ScratchFile implements ScratchTarget {
     private final JdbcSinkOptions real;

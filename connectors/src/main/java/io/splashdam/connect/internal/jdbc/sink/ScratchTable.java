@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Gives a benchmark an empty copy of a sink's table in the same schema, and a table of offsets of its own (ADR 209). Neither table
- * refers to a real object, so a killed benchmark leaves nothing that affects real runs. Owned by the thread of the command.
+ * Gives a benchmark an empty copy of a sink's table in the same schema, and a table of offsets of its own
+ * (docs/internals/design/benchmarks.md). Neither table refers to a real object, so a killed benchmark leaves nothing
+ * that affects real runs. Owned by the thread of the command.
  */
 public final class ScratchTable implements ScratchTarget {
     private final JdbcSinkOptions real;

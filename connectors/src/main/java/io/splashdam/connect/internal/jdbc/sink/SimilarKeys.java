@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a record from changing the row of another key that the database treats as equal, such as {@code north} and {@code North}
- * (ADR 244). It needs no query if the key compares texts exactly. Owned by the thread of the connector's task.
+ * Keeps a record from changing the row of another key that the database treats as equal, such as {@code north} and
+ * {@code North} (docs/internals/design/databases.md). It needs no query if the key compares texts exactly. Owned by the
+ * thread of the connector's task.
  */
 final class SimilarKeys {
     /** SQLite allows 1,000 nested conditions, and a database may test each row that it finds against all of them. */

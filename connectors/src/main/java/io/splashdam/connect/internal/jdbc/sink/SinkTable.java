@@ -203,7 +203,10 @@ public final class SinkTable {
         return new RowChange(record, statement, values);
     }
 
-    /** {@code Instant.now()} has nanoseconds, which most databases cannot store, so rounding them is no error (ADR 181). */
+    /**
+     * {@code Instant.now()} has nanoseconds, which most databases cannot store, so rounding them is no error
+     * (docs/internals/design/databases.md).
+     */
     private @Nullable Object convert(SinkColumn column, @Nullable Object value, @Nullable FieldType type)
             throws BadRowException {
         if (column.losesNanoseconds(value, type) && roundingColumns.add(column)) {

@@ -6,8 +6,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Records which table a sink writes, and which tables it has created (ADR 186). The entries are rows of the table of offsets,
- * so they require no further privilege. Nothing is committed here. Owned by the thread of its session.
+ * Records which table a sink writes, and which tables it has created (docs/internals/design/databases.md). The entries
+ * are rows of the table of offsets, so they require no further privilege. Nothing is committed here. Owned by the
+ * thread of its session.
  *
  * <pre>
  *   connector   topic            part   topic_id

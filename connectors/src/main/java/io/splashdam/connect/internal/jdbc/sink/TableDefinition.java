@@ -33,7 +33,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Creates the table of a sink, or the columns that it lacks, from the fields of records (ADR 157). Used once. */
+/**
+ * Creates the table of a sink, or the columns that it lacks, from the fields of records
+ * (docs/internals/design/databases.md). Used once.
+ */
 final class TableDefinition {
     private static final Logger log = EscapingLogger.of(TableDefinition.class);
 

@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** Records among the {@link TableClaims} from which log a pipeline has written the rows of a table (ADR 214). */
+/**
+ * Records among the {@link TableClaims} from which log a pipeline has written the rows of a table
+ * (docs/internals/design/connectors.md).
+ */
 public record TableLog(JdbcSinkOptions sink, String pipeline) {
     /** Implements {@code JdbcSink.owner}. */
     public Optional<String> find() throws IOException {

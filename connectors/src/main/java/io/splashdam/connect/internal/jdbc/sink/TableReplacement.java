@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds what both ways to replace a table share (ADR 186). Until the new rows are published, the table keeps its old rows and the
- * offsets that belong to them. Owned by the thread of the connector's task.
+ * Holds what both ways to replace a table share (docs/internals/design/databases.md). Until the new rows are published,
+ * the table keeps its old rows and the offsets that belong to them. Owned by the thread of the connector's task.
  */
 public final class TableReplacement {
     final JdbcSinkOptions sink;

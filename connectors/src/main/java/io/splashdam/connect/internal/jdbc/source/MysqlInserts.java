@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Finds the open inserts of MySQL by reading uncommitted ids, which needs no lock and no privilege (ADR 233). An insert takes its id
- * shortly before its row appears, so a gap without such a row counts as final only after {@link #GAP_MS}. Owned by the thread of
- * the connector's task.
+ * Finds the open inserts of MySQL by reading uncommitted ids, which needs no lock and no privilege
+ * (docs/internals/design/databases.md). An insert takes its id shortly before its row appears, so a gap without such a
+ * row counts as final only after {@link #GAP_MS}. Owned by the thread of the connector's task.
  */
 final class MysqlInserts implements OpenInserts {
     private static final Logger log = EscapingLogger.of(MysqlInserts.class);

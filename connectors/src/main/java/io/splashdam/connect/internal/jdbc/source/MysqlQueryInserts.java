@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Watches a query of MySQL, and the table from which it takes its ids (ADR 233). The query alone does not show an open insert whose
- * row meets a join or a condition only later in its transaction. Owned by the thread of the connector's task.
+ * Watches a query of MySQL, and the table from which it takes its ids (docs/internals/design/databases.md). The query
+ * alone does not show an open insert whose row meets a join or a condition only later in its transaction. Owned by the
+ * thread of the connector's task.
  */
 record MysqlQueryInserts(MysqlInserts query, MysqlInserts table) implements OpenInserts {
     private static final Logger log = EscapingLogger.of(MysqlQueryInserts.class);

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Finds the value of an incrementing column of PostgreSQL up to which no further row can be committed (ADR 163). An insert
- * locks its table before it takes a value from a sequence. If 7 is visible, a transaction with 6 thus has its lock or has
- * ended. Owned by the thread of the connector's task.
+ * Finds the value of an incrementing column of PostgreSQL up to which no further row can be committed
+ * (docs/internals/design/databases.md). An insert locks its table before it takes a value from a sequence. If 7 is
+ * visible, a transaction with 6 thus has its lock or has ended. Owned by the thread of the connector's task.
  */
 final class PostgresInserts implements OpenInserts {
     private static final Logger log = EscapingLogger.of(PostgresInserts.class);

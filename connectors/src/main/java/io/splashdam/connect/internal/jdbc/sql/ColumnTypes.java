@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the types of new columns (ADR 157). */
+/** Chooses the types of new columns (docs/internals/design/databases.md). */
 public final class ColumnTypes {
     /** A column of SQLite whose texts sort in the order of time, because the sink writes UTC as {@code +00:00}. */
     public static final String SQLITE_INSTANT = "TIMESTAMPTZ TEXT";

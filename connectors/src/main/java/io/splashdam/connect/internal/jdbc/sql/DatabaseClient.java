@@ -49,8 +49,9 @@ public record DatabaseClient(String url, Map<String, String> properties, int tim
     }
 
     /**
-     * Returns the lock under which a sink changes rows. The sinks of a file take turns (ADR 155): SQLite's own lock
-     * lets a busy sink starve the others, and H2 may save half of another transaction at a commit.
+     * Returns the lock under which a sink changes rows. The sinks of a file take turns
+     * (docs/internals/design/databases.md): SQLite's own lock lets a busy sink starve the others, and H2 may save half
+     * of another transaction at a commit.
      */
     public Lock writeLock() {
         return isH2File() || url.startsWith(SqliteFile.PREFIX)

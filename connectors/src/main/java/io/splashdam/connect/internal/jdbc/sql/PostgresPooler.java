@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.slf4j.Logger;
 
-/** Adapts a connection to a pooler such as pgbouncer, which can run each transaction in another session of the server (ADR 234). */
+/**
+ * Adapts a connection to a pooler such as pgbouncer, which can run each transaction in another session of the server
+ * (docs/internals/design/databases.md).
+ */
 final class PostgresPooler {
     private static final Logger log = EscapingLogger.of(PostgresPooler.class);
 

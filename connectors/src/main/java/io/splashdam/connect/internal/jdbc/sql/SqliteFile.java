@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/** Prepares connections to SQLite, so that connectors and other programs can share a file (ADR 155). */
+/**
+ * Prepares connections to SQLite, so that connectors and other programs can share a file
+ * (docs/internals/design/databases.md).
+ */
 public final class SqliteFile {
     public static final String PREFIX = "jdbc:sqlite:";
 

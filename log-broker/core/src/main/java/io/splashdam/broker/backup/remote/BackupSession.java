@@ -32,7 +32,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** One broker's part of a cut (ADR 161). Owned by the maintenance thread, except for {@link #resume}. */
+/**
+ * One broker's part of a cut (docs/internals/design/backups.md). Owned by the maintenance thread, except for
+ * {@link #resume}.
+ */
 final class BackupSession {
     private static final long MAX_PAUSE_MS = 2_000;
     private static final int MAX_READ_BYTES = 256 << 10;

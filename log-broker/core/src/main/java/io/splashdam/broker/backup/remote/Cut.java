@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** The command's side of one cut (ADR 161), with a session on each broker. */
+/** The command's side of one cut (docs/internals/design/backups.md), with a session on each broker. */
 final class Cut implements AutoCloseable {
     private static final long RENEW_NS = TimeUnit.SECONDS.toNanos(10);
 

@@ -27,7 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Backs up a running cluster or single broker through its listeners (ADR 162). */
+/** Backs up a running cluster or single broker through its listeners (docs/internals/design/backups.md). */
 public final class RemoteBackup {
     /** The delays add up to 27 s, in which a cluster replaces a broker that does not respond. */
     private static final int MAX_ATTEMPTS = 11;

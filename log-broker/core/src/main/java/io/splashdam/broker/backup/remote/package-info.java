@@ -1,5 +1,5 @@
 /**
- * Backups of a running cluster through its listeners (ADRs 161 and 162).
+ * Backups of a running cluster through its listeners (docs/internals/design/backups.md).
  *
  * <pre>
  *   the command's thread                             each broker's maintenance thread

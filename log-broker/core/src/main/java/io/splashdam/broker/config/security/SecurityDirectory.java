@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 
-/** Reads the settings that {@code splashdam secure} has stored in a data directory (ADR 32). */
+/**
+ * Reads the settings that {@code splashdam secure} has stored in a data directory (docs/internals/design/security.md).
+ */
 public final class SecurityDirectory {
     /** The name of the directory within the data directory. */
     public static final String NAME = "security";

@@ -149,7 +149,7 @@ public final class GroupAdmin {
                 .thenApply(offsets -> offsets.stream().reduce(Long.MAX_VALUE, Math::min));
     }
 
-    /** Returns the number of idle groups that are swapped out (ADR 112). */
+    /** Returns the number of idle groups that are swapped out (docs/internals/design/limits.md). */
     public int swappedGroups() {
         return swap.count();
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides when idle groups leave the heap, and which ones (ADR 112). It sees all shards of a coordinator, because they
- * share the limits. Owned by the coordinator's thread.
+ * Decides when idle groups leave the heap, and which ones (docs/internals/design/limits.md). It sees all shards of a
+ * coordinator, because they share the limits. Owned by the coordinator's thread.
  *
  * <p>If a user holds more than half of what the others have left, at least a quarter of the user's idle groups are swapped
  * out. Those that were used for the shortest time go first, so a stopped application usually keeps its metrics.

@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Creates {@code __share_group_state} for the first share group of a node or cluster (ADR 201).
+ * Creates {@code __share_group_state} for the first share group of a node or cluster
+ * (docs/internals/design/coordinators.md).
  *
  * <p>Thread-safe; no method blocks.
  */

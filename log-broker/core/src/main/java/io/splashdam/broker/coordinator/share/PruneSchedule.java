@@ -1,7 +1,8 @@
 package io.splashdam.broker.coordinator.share;
 
 /**
- * Decides when a shard replaces its log with new snapshots (ADR 202). Owned by its {@link ShareShard}.
+ * Decides when a shard replaces its log with new snapshots (docs/internals/design/coordinators.md). Owned by its
+ * {@link ShareShard}.
  *
  * <p>The log is pruned only if at least half of its records are obsolete. The snapshots of idle partitions therefore
  * never outnumber the other writes, and an idle shard writes nothing.

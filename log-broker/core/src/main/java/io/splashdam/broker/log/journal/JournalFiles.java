@@ -56,7 +56,9 @@ public final class JournalFiles implements AutoCloseable {
         return known;
     }
 
-    /** Replaces the descriptor of a forced file by one that bypasses the page cache (ADR 55). */
+    /**
+     * Replaces the descriptor of a forced file by one that bypasses the page cache (docs/internals/design/journal.md).
+     */
     private DiskFile directIfPossible(String path, DiskFile cached) throws IOException {
         DiskFile direct = fileBytes % Disk.BLOCK_BYTES == 0 ? disk.openDirect(path) : null;
         if (direct == null) {

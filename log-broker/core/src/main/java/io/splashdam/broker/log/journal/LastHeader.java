@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a copy of the header of the newest durable journal entry (ADR 85). It proves that the entry was not torn, and
- * replaces the header if the disk has lost it. The copy is never forced, so after a power failure it may be of an
- * earlier entry, or invalid. Owned by the flush thread.
+ * Keeps a copy of the header of the newest durable journal entry (docs/internals/design/damage.md). It proves that the
+ * entry was not torn, and replaces the header if the disk has lost it. The copy is never forced, so after a power
+ * failure it may be of an earlier entry, or invalid. Owned by the flush thread.
  */
 public final class LastHeader implements AutoCloseable {
     /** The path of the copy, relative to the data directory. */

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records how far the logs with {@code durability=os} have been written, so that recovery notices if their segments lack
- * batches above the checkpoint (ADR 106). Like those batches, the file is never forced. It has a slot for each segment:
+ * batches above the checkpoint (docs/internals/design/damage.md). Like those batches, the file is never forced. It has
+ * a slot for each segment:
  *
  * <pre>
  *  crc (4)  generation (8)  topic id (16)  partition (4)  offset (8)  segment base (8)  position (4)  digest (4)

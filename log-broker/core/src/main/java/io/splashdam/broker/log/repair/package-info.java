@@ -1,5 +1,6 @@
 /**
- * Gives up damaged records of which no sound copy exists (ADR 76). Both steps run while nothing else uses the logs.
+ * Gives up damaged records of which no sound copy exists (docs/internals/design/damage.md). Both steps run while
+ * nothing else uses the logs.
  *
  * <pre>
  *  splashdam repair: DamageSurvey ─► file skip-damage ─► next start: recovery ─► LogRewrite

@@ -5,7 +5,8 @@ import java.nio.ByteBuffer;
 
 /**
  * Computes the digests that protect what the checksum of a batch does not: its base offset, length and leader epoch,
- * and its place in the log (ADR 75). The digest at a position of a segment covers the headers of all batches before it.
+ * and its place in the log (docs/internals/design/damage.md). The digest at a position of a segment covers the headers
+ * of all batches before it.
  */
 public final class Digests {
     /** The digest of nothing. In the description of a segment that has batches, it stands for an unknown digest. */

@@ -18,7 +18,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Programs leave transactional ids and producers behind, on a broker with a fifth of the default heap (ADR 107). */
+/**
+ * Programs leave transactional ids and producers behind, on a broker with a fifth of the default heap
+ * (docs/internals/design/limits.md).
+ */
 class EarlyExpiryTest {
     private static final Owner ALICE = Owner.named("User:alice");
     private static final Owner EVE = Owner.named("User:eve");

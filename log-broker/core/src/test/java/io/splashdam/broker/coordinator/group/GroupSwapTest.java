@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Idle groups leave the heap, on a broker with a fiftieth of the default heap, where about 300 fit (ADR 112). */
+/**
+ * Idle groups leave the heap, on a broker with a fiftieth of the default heap, where about 300 fit
+ * (docs/internals/design/limits.md).
+ */
 class GroupSwapTest {
     private static final Owner ALICE = Owner.named("User:alice");
     private static final Owner EVE = Owner.named("User:eve");

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tells histories in which the disk of broker 1 is damaged, and no record is lost (ADR 75). */
+/**
+ * Tells histories in which the disk of broker 1 is damaged, and no record is lost (docs/internals/design/damage.md).
+ */
 class DamageHistoriesTest {
     private static final String[] KEYS = "a b c d e f g h i j".split(" ");
 

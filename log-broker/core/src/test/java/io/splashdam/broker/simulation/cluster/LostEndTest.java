@@ -12,7 +12,10 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Damages the newest batches of a log with {@code durability=os}, which no checkpoint describes (ADR 106). */
+/**
+ * Damages the newest batches of a log with {@code durability=os}, which no checkpoint describes
+ * (docs/internals/design/damage.md).
+ */
 class LostEndTest {
 
     enum Fault {

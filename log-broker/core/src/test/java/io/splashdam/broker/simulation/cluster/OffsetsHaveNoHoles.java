@@ -34,7 +34,10 @@ final class OffsetsHaveNoHoles implements Invariant {
         return null;
     }
 
-    /** Such a marker is removed after its records, whatever {@code delete.retention.ms} is (ADR 130). */
+    /**
+     * Such a marker is removed after its records, whatever {@code delete.retention.ms} is
+     * (docs/internals/design/retention.md).
+     */
     private static boolean isCommitMarker(BatchView batch) {
         return batch.isControl() && EndTransactionMarker.of(batch).isCommit();
     }

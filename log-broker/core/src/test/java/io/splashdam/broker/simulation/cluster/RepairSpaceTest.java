@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Repairs replica 2 on a disk that has no space for a second copy of its log (ADR 105). */
+/** Repairs replica 2 on a disk that has no space for a second copy of its log (docs/internals/design/damage.md). */
 class RepairSpaceTest {
 
     private static final String[] KEYS =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tells histories in which replicas step aside or are copied again (ADR 76). */
+/** Tells histories in which replicas step aside or are copied again (docs/internals/design/damage.md). */
 class RepairTest {
     private static final String[] KEYS = "a b c d e f g h".split(" ");
 

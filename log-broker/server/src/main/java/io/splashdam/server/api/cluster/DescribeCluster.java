@@ -22,7 +22,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * DescribeCluster (key 60), versions 0 to 2: returns the brokers of the cluster (KIP-700).
  *
  * <p>From version 1, clients can ask for brokers or controllers; only brokers are supported. From version 2, they can
- * ask for fenced brokers (KIP-1073). Other brokers ask for the system time with a tagged field (ADR 78).
+ * ask for fenced brokers (KIP-1073). Other brokers ask for the system time with a tagged field
+ * (docs/internals/design/cluster.md).
  *
  * <p>Requires no permission.
  */

@@ -24,7 +24,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * 2 is flexible. Only the brokers of a cluster serve it.
  *
  * <p>There is one directory, so a move to it changes nothing. The path {@code copy-again} makes a replica set its log
- * aside and copy it from another one (ADR 76). Kafka rejects that path, because it is not absolute.
+ * aside and copy it from another one (docs/internals/design/damage.md). Kafka rejects that path, because it is not
+ * absolute.
  *
  * <p>Requires ALTER on the cluster.
  */

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authorizes the records that a client writes to the {@link ApplicationsTopic}, which all teams share (ADR 191).
+ * Authorizes the records that a client writes to the {@link ApplicationsTopic}, which all teams share
+ * (docs/internals/design/security.md).
  *
  * <ul>
  *   <li>A record requires READ on the group of the application in its key.

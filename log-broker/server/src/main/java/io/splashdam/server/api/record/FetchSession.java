@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A partition without news is parked: requests skip it until it reports progress or the client changes it. Once in
- * each maximum wait time a request reads all partitions, as often as if all of them were idle (ADR 93).
+ * each maximum wait time a request reads all partitions, as often as if all of them were idle
+ * (docs/internals/design/cluster.md).
  *
  * <p>Guarded by its own monitor. A client that reconnects may use another event loop while its last request still waits
  * on the first one.

@@ -14,7 +14,10 @@ import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the state-change log of a cluster's broker in a tagged field of DescribeLogDirs (ADR 30). */
+/**
+ * Serves the state-change log of a cluster's broker in a tagged field of DescribeLogDirs
+ * (docs/internals/design/cluster.md).
+ */
 record StateChangePages(LogDirectory directory, Executor maintenance) {
     private static final RepeatLog log = RepeatLog.of(StateChangePages.class);
 

@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the rows of each group as a binary heap in a store, with the best row at index 0 (ADR 149). A change reads and
- * writes O(log size) entries. Owned by the task's thread.
+ * Keeps the rows of each group as a binary heap in a store, with the best row at index 0
+ * (docs/internals/design/operators.md). A change reads and writes O(log size) entries. Owned by the task's thread.
  *
  * <pre>
  *   length:4 group 0           ─►  size:4 run:8 checksum:4 [ the last row of the top, if the top is full ]

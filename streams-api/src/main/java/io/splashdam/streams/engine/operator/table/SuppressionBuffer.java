@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the changes that {@link Suppress} delays, ordered by buffer time and key. The store has all changes by their keys.
- * The heap has the recent ones too, and the order is in {@link KeysByTime}, which is built again after a restart (ADR 176).
+ * The heap has the recent ones too, and the order is in {@link KeysByTime}, which is built again after a restart
+ * (docs/internals/design/operators.md).
  *
  * <p>Owned by the task's thread. The operator shares it with those that read its table.
  */
@@ -72,7 +73,10 @@ final class SuppressionBuffer implements ValueFormat, AutoCloseable {
         }
     }
 
-    /** A change whose immutable values are serialized only for a commit or for its release (ADR 109). */
+    /**
+     * A change whose immutable values are serialized only for a commit or for its release
+     * (docs/internals/design/serialization.md).
+     */
     private record Unwritten(BufferedChange change, Object old, Object value) {}
 
     /**

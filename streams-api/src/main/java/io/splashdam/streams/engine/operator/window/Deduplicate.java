@@ -13,8 +13,9 @@ import io.splashdam.streams.engine.time.EventClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drops a record if its id has been forwarded with a timestamp that is at most a period away (ADR 226). The id is the key of the
- * record, or the digest in its {@link IdHeader}. Owned by the task's thread.
+ * Drops a record if its id has been forwarded with a timestamp that is at most a period away
+ * (docs/internals/design/operators.md). The id is the key of the record, or the digest in its {@link IdHeader}. Owned
+ * by the task's thread.
  */
 public final class Deduplicate implements Operator {
     private final OperatorContext context;
@@ -59,7 +60,10 @@ public final class Deduplicate implements Operator {
         }
     }
 
-    /** The store keeps two periods, so it has all earlier copies of a record that is at most one period late (ADR 212). */
+    /**
+     * The store keeps two periods, so it has all earlier copies of a record that is at most one period late
+     * (docs/internals/design/time.md).
+     */
     private void reportIfForgotten(Row in) {
         long streamTimeMs = forwarded.streamTimeMs();
         if (streamTimeMs - in.timestampMs() > periodMs) {

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers with which timestamps a {@link Deduplicate} has forwarded each id (ADR 226). An id has one entry for each period in
- * which it has arrived, so at most three point lookups find its earlier copies.
+ * Remembers with which timestamps a {@link Deduplicate} has forwarded each id (docs/internals/design/operators.md). An
+ * id has one entry for each period in which it has arrived, so at most three point lookups find its earlier copies.
  *
  * <pre>
  *   id, last millisecond of the period   ─►   latest arrival:8  timestamp:8 …

@@ -186,7 +186,7 @@ public final class SessionAggregate implements Operator {
         put(keyBytes, startMs, endMs, added, in);
     }
 
-    /** Reports a record that belongs to a session which can no longer be changed (ADR 212). */
+    /** Reports a record that belongs to a session which can no longer be changed (docs/internals/design/time.md). */
     private void checkClosedSessions(Row in, byte[] key, long closedBeforeMs) {
         long timestampMs = in.timestampMs();
         // An update replaces the result of a closed session for as long as the store merges that session.

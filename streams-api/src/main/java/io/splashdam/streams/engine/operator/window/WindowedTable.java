@@ -108,7 +108,10 @@ final class WindowedTable {
         this.valueFrontBytes = store.spec().layout().prefixBytes();
     }
 
-    /** Keeps expired windows if the store has a cache (ADR 66). Of the final results, only time windows have one. */
+    /**
+     * Keeps expired windows if the store has a cache (docs/internals/design/stores.md). Of the final results, only time
+     * windows have one.
+     */
     void keepExpired() {
         if (mayKeepExpired) {
             store.time().keepExpired();

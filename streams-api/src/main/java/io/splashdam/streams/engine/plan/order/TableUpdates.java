@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the nodes that get each update of a table, and the sinks that merge these updates again (ADR 164). Immutable. */
+/**
+ * Finds the nodes that get each update of a table, and the sinks that merge these updates again
+ * (docs/internals/design/operators.md). Immutable.
+ */
 public final class TableUpdates {
     private final OrderPlan plan;
     private final Vertex vertex;

@@ -9,8 +9,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Lists the inputs of an operator with timers that can be at different times (ADR 261). An input is the list of the topics of one source. Tables
- * do not count, because their rows say nothing about how far they are complete. Immutable.
+ * Lists the inputs of an operator with timers that can be at different times (docs/internals/design/timers.md). An
+ * input is the list of the topics of one source. Tables do not count, because their rows say nothing about how far they
+ * are complete. Immutable.
  *
  * @param refuting the inputs whose records can prevent a timer
  */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A priority queue of the keys of a store, ordered by a time and then by their bytes. It may be larger than the heap
- * (ADR 176). When the keys on the heap exceed their limit, they are written to a temporary file as a sorted run. The runs
- * are merged while the keys are removed, so each key is written and read at most once.
+ * (docs/internals/design/operators.md). When the keys on the heap exceed their limit, they are written to a temporary
+ * file as a sorted run. The runs are merged while the keys are removed, so each key is written and read at most once.
  *
  * <p>Owned by the task's thread.
  */

@@ -1,6 +1,6 @@
 /**
- * Opens the stores of a task, and runs those that the application has implemented. See ADR 44. It also has the
- * temporary file that orders the keys of a large store (ADR 176).
+ * Opens the stores of a task, and runs those that the application has implemented (docs/internals/design/stores.md). It
+ * also has the temporary file that orders the keys of a large store (docs/internals/design/operators.md).
  *
  * <pre>
  *   processor ─────────────────────────► store of a StoreBuilder ─┐

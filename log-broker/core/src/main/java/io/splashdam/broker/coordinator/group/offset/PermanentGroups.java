@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /**
  * Recognizes the groups of stream applications and sink connectors. Their stores and targets do not expire, so their
- * offsets must not expire either (ADR 129).
+ * offsets must not expire either (docs/internals/design/retention.md).
  */
 public final class PermanentGroups {
     /** The metadata that a {@code TopicReader} commits, whose positions last too. */

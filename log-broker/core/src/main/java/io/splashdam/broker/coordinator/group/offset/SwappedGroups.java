@@ -9,8 +9,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the idle groups of a shard that have left the heap (ADR 112). Three integers of each remain: the hash of its id,
- * its block in the file, and the second in which its first offset expires. Owned by the coordinator's thread.
+ * Holds the idle groups of a shard that have left the heap (docs/internals/design/limits.md). Three integers of each
+ * remain: the hash of its id, its block in the file, and the second in which its first offset expires. Owned by the
+ * coordinator's thread.
  */
 public final class SwappedGroups {
     /** The number of parts into which the hashes are divided. */
