@@ -106,7 +106,7 @@
     <kafka.version>4.4.0</kafka.version>
     <!-- The version whose output docs/reference/compatibility.md describes. -->
     <kafka.tools.version>4.3.1</kafka.tools.version>
-    <!-- The version whose API the relocated jars have, and the newest one whose examples are published. -->
+    <!-- The version whose API the relocated jars have, and the newest one whose API for Scala is published. -->
     <kafka.streams.version>4.4.0</kafka.streams.version>
     <kafka.examples.version>4.3.1</kafka.examples.version>
     <!-- Three old clients, which must keep working. -->
@@ -129,15 +129,16 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
+    <!-- Only for Avro, Kafka's classes and Kafka Connect, and for applications that expect it from Kafka Streams. -->
+    <jackson2.version>2.23.1</jackson2.version>
     <jackson.annotations.version>2.23</jackson.annotations.version>
     <avro.version>1.12.2</avro.version>
     <!-- Maps the data of Kafka Connect to Avro (docs/internals/design/schemas.md). Another major version could change the registered schemas. -->
     <apicurio.version>2.6.13.Final</apicurio.version>
     <protobuf.version>4.37.1</protobuf.version>
     <gson.version>2.15.0</gson.version>
-    <!-- Version 3 needs Jackson 3. -->
-    <json.schema.validator.version>2.0.8</json.schema.validator.version>
+    <json.schema.validator.version>3.0.9</json.schema.validator.version>
     <parquet.version>1.18.2</parquet.version>
     <hadoop.version>3.5.0</hadoop.version>
     <aws.version>2.61.10</aws.version>
@@ -158,18 +159,19 @@
     <flink.version>2.3.0</flink.version>
     <!-- Its jar contains the only client of Confluent's for Java that Maven Central has. -->
     <flink.avro.registry.version>2.3.0</flink.avro.registry.version>
-    <!-- splashdam-junit must work with JUnit 5. tests/frameworks/spring-junit runs it with 6. -->
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
+    <!-- splashdam-junit is compiled and tested with JUnit 5. tests/frameworks/spring-junit runs it with 6. -->
+    <junit5.version>5.14.5</junit5.version>
     <assertj.version>3.27.7</assertj.version>
     <asm.version>9.11.1</asm.version>
     <awaitility.version>4.4.1</awaitility.version>
     <jimfs.version>1.3.2</jimfs.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <archunit.version>1.5.1</archunit.version>
-    <!-- The next six are those of Spring Boot 4.1, which tests us with older Kafka clients. tests/frameworks/cloud-stream has 4.2. -->
+    <!-- The next five are those of Spring Boot 4.1, which tests us with older Kafka clients. tests/frameworks/cloud-stream has 4.2. -->
     <spring.kafka.version>4.1.3</spring.kafka.version>
     <spring.boot.version>4.1.3</spring.boot.version>
     <spring.version>7.0.11</spring.version>
-    <spring.junit.version>6.0.3</spring.junit.version>
     <spring.kafka.clients.version>4.2.2</spring.kafka.clients.version>
     <micrometer.version>1.17.3</micrometer.version>
     <re2j.version>1.9</re2j.version>
@@ -327,9 +329,12 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${pcollections.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>${jackson.version}</version></dependency>
-      <dependency><!-- Commons is only needed for Avro's container files. Our Jackson is newer. -->
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson2.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson2.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>${jackson.annotations.version}</version></dependency>
+      <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>${jackson.version}</version></dependency>
+      <dependency><!-- Commons is only needed for Avro's container files. splashdam-schemas adds a newer Jackson 2. -->
         <groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${avro.version}</version>
         <exclusions>
           <exclusion><groupId>org.apache.commons</groupId><artifactId>*</artifactId></exclusion>
@@ -347,7 +352,7 @@
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>${json.schema.validator.version}</version>
-        <exclusions><exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion></exclusions>
+        <exclusions><exclusion><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
@@ -363,7 +368,7 @@
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>${jimfs.version}</version></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring.kafka.version}</version></dependency>
       <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${spring.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>

@@ -9,6 +9,10 @@
   <artifactId>splashdam-junit</artifactId>
   <name>Splashdam :: log-broker :: junit</name>
   <description>A broker for JUnit tests.</description>
+  <properties>
+    <!-- The oldest major version that the extension supports. -->
+    <junit.version>${junit5.version}</junit.version>
+  </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId></dependency>

@@ -10,8 +10,7 @@
   <artifactId>splashdam-spring-junit-tests</artifactId>
   <name>Splashdam :: tests :: frameworks :: spring-junit</name>
   <properties>
-    <!-- The versions that spring-kafka requires, as in a user's project. They differ from those of the other modules. -->
-    <junit.version>${spring.junit.version}</junit.version>
+    <!-- The version that spring-kafka requires, as in a user's project. It differs from that of the other modules. -->
     <kafka.version>${spring.kafka.clients.version}</kafka.version>
   </properties>
   <dependencies>

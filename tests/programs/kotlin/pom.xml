@@ -9,15 +9,18 @@
   <packaging>pom</packaging>
   <name>Splashdam :: tests :: programs :: kotlin</name>
   <properties>
-    <kotlin.version>2.4.21</kotlin.version>
+    <kotlin.version>2.5.0</kotlin.version>
   </properties>
   <dependencies>
     <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-compiler-embeddable</artifactId><version>${kotlin.version}</version></dependency>
     <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-reflect</artifactId><version>${kotlin.version}</version></dependency>
     <dependency>
       <!-- The program gets the rest of Jackson from Splashdam. -->
-      <groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-kotlin</artifactId><version>2.23.1</version>
-      <exclusions><exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      <groupId>tools.jackson.module</groupId><artifactId>jackson-module-kotlin</artifactId><version>3.3.1</version>
+      <exclusions>
+        <exclusion><groupId>tools.jackson.core</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
   <build>

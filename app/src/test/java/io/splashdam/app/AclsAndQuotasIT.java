@@ -51,7 +51,7 @@ class AclsAndQuotasIT {
     void kafkasOptionsKeepTheirMeaning() throws IOException {
         rows("acls --add --allow-principal User:bob --producer --topic t --transactional-id x");
         rows("acls --add --deny-principal User:bob --deny-host 10.0.0.0/8 --cluster");
-        assertThat(broker.json("acls --list --principal User:bob").findValuesAsText("operation"))
+        assertThat(broker.json("acls --list --principal User:bob").findValuesAsString("operation"))
                 .containsExactly("ALL", "CREATE", "DESCRIBE", "WRITE", "DESCRIBE", "WRITE");
     }
 
@@ -65,7 +65,8 @@ class AclsAndQuotasIT {
                         "alice - - controller_mutation_rate 0.5",
                         "alice - - producer_byte_rate 10485760");
         rows("quotas --user alice --mutations none");
-        assertThat(broker.json("quotas --user alice").findValuesAsText("value")).containsExactly("10485760");
+        assertThat(broker.json("quotas --user alice").findValuesAsString("value"))
+                .containsExactly("10485760");
         rows("quotas --user alice --remove");
         assertThat(rows("quotas")).hasSize(1);
     }

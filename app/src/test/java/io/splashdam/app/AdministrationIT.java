@@ -2,7 +2,6 @@ package io.splashdam.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs offsets, delete-records, configs, log-dirs and profiles against a broker. */
 class AdministrationIT {
@@ -33,7 +33,7 @@ class AdministrationIT {
         JsonNode status = broker.json("cluster");
 
         assertThat(status.get("problems")).isEmpty();
-        assertThat(status.at("/brokers/0/state").asText()).isEqualTo("online");
+        assertThat(status.at("/brokers/0/state").asString()).isEqualTo("online");
         assertThat(status.at("/quorum/leader").asInt()).isEqualTo(1);
         assertThat(broker.run("cluster").out()).contains(", healthy", "controller  node 1", "0 offline");
     }
@@ -133,12 +133,12 @@ class AdministrationIT {
 
         JsonNode changed = broker.json(
                 "configs --alter --topic tuned --add-config retention.ms=60000,cleanup.policy=[compact,delete]");
-        assertThat(changed.get("changes").get(1).get("key").asText()).isEqualTo("retention.ms");
-        assertThat(changed.get("changes").get(1).get("before").asText()).isEqualTo("604800000");
+        assertThat(changed.get("changes").get(1).get("key").asString()).isEqualTo("retention.ms");
+        assertThat(changed.get("changes").get(1).get("before").asString()).isEqualTo("604800000");
         JsonNode set = broker.json("configs --describe --entity-type topics --entity-name tuned")
                 .get("configs");
         assertThat(set).hasSize(2);
-        assertThat(set.get(0).get("value").asText()).isEqualTo("compact,delete");
+        assertThat(set.get(0).get("value").asString()).isEqualTo("compact,delete");
         assertThat(broker.json("configs --describe --topic tuned --all")
                         .get("configs")
                         .size())
@@ -170,8 +170,8 @@ class AdministrationIT {
         JsonNode set = broker.json("configs --describe --entity-type groups")
                 .get("configs")
                 .get(0);
-        assertThat(set.get("name").asText()).isEqualTo("audit");
-        assertThat(set.get("source").asText()).isEqualTo("dynamic_group_config");
+        assertThat(set.get("name").asString()).isEqualTo("audit");
+        assertThat(set.get("source").asString()).isEqualTo("dynamic_group_config");
         var refused = broker.run("configs --alter --group audit --add-config consumer.session.timeout.ms=1000");
         assertThat(refused.exitCode()).isEqualTo(2);
         assertThat(refused.err()).contains("expected 45000 to 60000");

@@ -2,14 +2,14 @@ package io.splashdam.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs commands against a broker in this JVM. */
 class CommandsAgainstBrokerIT {
@@ -54,7 +54,7 @@ class CommandsAgainstBrokerIT {
         JsonNode described =
                 json("topics --describe --topic li.e -o json").get("topics").get(0);
         assertThat(described.get("partition_count").asInt()).isEqualTo(3);
-        assertThat(described.get("configs").get("retention.ms").asText()).isEqualTo("60000");
+        assertThat(described.get("configs").get("retention.ms").asString()).isEqualTo("60000");
         assertThat(described.get("partitions").get(2).get("leader").asInt()).isPositive();
         assertThat(run("topics --delete --topic life").out()).isEqualTo("deleted life\n");
         assertThat(run("topics --list").out().lines()).doesNotContain("life");
@@ -153,7 +153,7 @@ class CommandsAgainstBrokerIT {
                         .get("groups")
                         .get(0)
                         .get("state")
-                        .asText())
+                        .asString())
                 .isEqualTo("Empty");
         run("groups --reset-offsets --group watcher --topic watched --to-earliest");
         assertThat(json("groups --describe --group watcher -o json")
@@ -186,7 +186,7 @@ class CommandsAgainstBrokerIT {
 
         JsonNode record = json("consume --topic spread --partition 1 --offset 2 -e -o json");
 
-        assertThat(record.get("value").asText()).isEqualTo("c");
+        assertThat(record.get("value").asString()).isEqualTo("c");
         assertThat(record.get("partition").asInt()).isEqualTo(1);
         assertThat(record.get("key").isNull()).isTrue();
         assertThat(run("consume --topic spread --partition 7").exitCode()).isEqualTo(3);

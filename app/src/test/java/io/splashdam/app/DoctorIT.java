@@ -2,8 +2,6 @@ package io.splashdam.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
@@ -15,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the doctor against brokers and against other servers. */
 class DoctorIT {
@@ -84,16 +84,16 @@ class DoctorIT {
 
             assertThat(run.exitCode()).isEqualTo(4);
             JsonNode finding = finding(run.out(), "advertised");
-            assertThat(finding.get("status").asText()).isEqualTo("failed");
-            assertThat(finding.get("detail").asText()).contains("kafka.invalid:9092", "cannot resolve that name");
-            assertThat(finding.get("remedy").asText()).contains("PLAINTEXT://127.0.0.1:" + asked);
-            assertThat(finding(run.out(), "produce").get("status").asText()).isEqualTo("skipped");
+            assertThat(finding.get("status").asString()).isEqualTo("failed");
+            assertThat(finding.get("detail").asString()).contains("kafka.invalid:9092", "cannot resolve that name");
+            assertThat(finding.get("remedy").asString()).contains("PLAINTEXT://127.0.0.1:" + asked);
+            assertThat(finding(run.out(), "produce").get("status").asString()).isEqualTo("skipped");
         }
     }
 
     private static JsonNode finding(String json, String check) throws IOException {
         for (JsonNode finding : new ObjectMapper().readTree(json).get("findings")) {
-            if (finding.get("check").asText().equals(check)) {
+            if (finding.get("check").asString().equals(check)) {
                 return finding;
             }
         }

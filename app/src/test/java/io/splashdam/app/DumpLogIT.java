@@ -2,8 +2,6 @@ package io.splashdam.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.shell.Terminal;
 import java.io.ByteArrayOutputStream;
@@ -19,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Dumps the files of a stopped broker. Tests damage only their own copies. */
 class DumpLogIT {
@@ -47,7 +47,7 @@ class DumpLogIT {
         assertThat(run.out()).startsWith("FILE").contains(SEGMENT, INDEX, "partition metadata", "__consumer_offsets-");
         JsonNode summary = last(CommandRun.of("dump-log", kept().toString(), "-o", "json"));
         assertThat(summary.get("problems").asInt()).isZero();
-        assertThat(summary.get("files").get(0).get("file").asText()).endsWith(".index");
+        assertThat(summary.get("files").get(0).get("file").asString()).endsWith(".index");
     }
 
     @Test

@@ -78,7 +78,7 @@ class GroupsAgainstBrokerIT {
         assertThat(broker.json(reset + "--shift-by -1").get("resets")).hasSize(1);
 
         broker.run(reset + "--to-latest --execute");
-        assertThat(broker.json("groups --describe --group late").findValuesAsText("lag"))
+        assertThat(broker.json("groups --describe --group late").findValuesAsString("lag"))
                 .containsExactly("0", "0", "0");
     }
 
@@ -125,8 +125,8 @@ class GroupsAgainstBrokerIT {
             var state = broker.json("groups --describe --state --group " + group)
                     .get("groups")
                     .get(0);
-            assertThat(state.get("type").asText()).isEqualToIgnoringCase(protocol);
-            assertThat(state.get("state").asText()).isEqualTo("Empty");
+            assertThat(state.get("type").asString()).isEqualToIgnoringCase(protocol);
+            assertThat(state.get("state").asString()).isEqualTo("Empty");
             var reset = broker.json("groups --reset-offsets --all-topics --to-latest --execute --group " + group);
             assertThat(reset.get("resets").get(0).get("new_offset").asLong()).isEqualTo(5);
             assertThat(broker.run("groups --delete-offsets --topic log --group " + group)

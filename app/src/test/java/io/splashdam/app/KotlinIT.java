@@ -66,7 +66,7 @@ class KotlinIT {
     @Test
     void withoutTheModuleTheErrorNamesIt() throws Exception {
         assertThat(java(classPath("kotlin-stdlib"), List.of("values.ValuesKt")))
-                .contains("add the dependency com.fasterxml.jackson.module:jackson-module-kotlin");
+                .contains("add the dependency tools.jackson.module:jackson-module-kotlin");
     }
 
     private static String block(String language) throws IOException {

@@ -278,7 +278,11 @@ class SchemaTopologiesIT {
     void aForeignKeyJoinUpdatesRowsWhoseJsonHasGainedAField() throws Exception {
         // The class keeps its name, so the earlier version is played by a mapper that leaves the field out.
         var earlier = JsonSerde.of(
-                V2.Total.class, JsonSerde.newMapper().setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL));
+                V2.Total.class,
+                JsonSerde.newMapper()
+                        .rebuild()
+                        .changeDefaultPropertyInclusion(usual -> usual.withValueInclusion(JsonInclude.Include.NON_NULL))
+                        .build());
         write("orders", earlier, "row", new V2.Total(1, null));
         write("names", TEXT, "n", "old");
         run(join(earlier, false), Map.of());

@@ -1,12 +1,12 @@
 package io.splashdam.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A broker in this JVM, and commands that are run against it. Arguments are separated by spaces; {@code ␣} stands for a space in an argument. */
 record TestBroker(Splashdam splashdam, String bootstrap) implements AutoCloseable {

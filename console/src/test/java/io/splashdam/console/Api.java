@@ -2,7 +2,6 @@ package io.splashdam.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.console.http.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Calls the JSON API of a console over a socket, which allows any header. */
 public record Api(URI console, Map<String, String> headers) {
@@ -26,7 +26,7 @@ public record Api(URI console, Map<String, String> headers) {
         /** Returns the sentence of a refusal, and fails unless it has this status. */
         public String error(int expectedStatus) {
             assertThat(status).as(body).isEqualTo(expectedStatus);
-            return Json.read(body, JsonNode.class).get("error").asText();
+            return Json.read(body, JsonNode.class).get("error").asString();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.splashdam.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.process.Programs;
 import io.splashdam.console.http.Json;
 import java.io.File;
@@ -11,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Drives Chromium with {@code browser.cjs}, which lists what a script can use. The tests of a JVM share one browser. They
@@ -99,7 +99,7 @@ public final class Browser implements AutoCloseable {
             JsonNode response = Json.read(
                     Objects.requireNonNull(line, "The browser has ended; see target/browser.log"), JsonNode.class);
             if (response.has("error")) {
-                throw new AssertionError(response.get("error").asText());
+                throw new AssertionError(response.get("error").asString());
             }
             return response.path("result");
         } catch (IOException e) {

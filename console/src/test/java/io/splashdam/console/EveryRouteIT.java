@@ -2,7 +2,6 @@ package io.splashdam.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Checks what must hold for all routes, also for those that are added later. */
 @Timeout(180)
@@ -86,7 +86,7 @@ class EveryRouteIT {
                 .json()
                 .get("routes")
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .toList();
     }
 
@@ -155,7 +155,7 @@ class EveryRouteIT {
                 return seen.join()
                 """.formatted(Json.write(List.of(api.console(), MOVES))));
 
-            assertThat(seen.asText()).isEqualTo("blocked,blocked,0,0,403,403");
+            assertThat(seen.asString()).isEqualTo("blocked,blocked,0,0,403,403");
         } finally {
             other.stop(0);
         }

@@ -3,7 +3,6 @@ package io.splashdam.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import tools.jackson.databind.JsonNode;
 
 /** Checks that the limits of the broker hold in the console. The users eve and alice have topics that begin with their names. */
 @Timeout(300)
@@ -148,7 +148,7 @@ class LimitsIT {
                 .pollDelay(Duration.ZERO)
                 .until(
                         () -> user.get("errors").json().at("/topics/0"),
-                        found -> found.path("topic").asText().equals(topic)
+                        found -> found.path("topic").asString().equals(topic)
                                 && found.path("count").asInt() > 0);
     }
 

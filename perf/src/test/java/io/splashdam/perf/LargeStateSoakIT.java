@@ -2,8 +2,6 @@ package io.splashdam.perf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.shell.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -14,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Processes state that is many times larger than the memory. Every input must be counted, and the process must stay

@@ -2,8 +2,6 @@ package io.splashdam.perf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.shell.Terminal;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs each load with few records, and checks the number of records and the JSON object in the last line. */
 @Tag("soak")
@@ -60,7 +60,7 @@ class LoadsIT {
         JsonNode figures = figures(load, "--embedded", directory.toString());
 
         assertThat(figures.get("records").asLong()).isEqualTo(500);
-        assertThat(figures.get("name").asText()).isEqualTo(load.split(" ")[0] + "-embedded");
+        assertThat(figures.get("name").asString()).isEqualTo(load.split(" ")[0] + "-embedded");
     }
 
     @ParameterizedTest
@@ -83,7 +83,7 @@ class LoadsIT {
                 ("streams --records 500 --rate 5000 -o json --workload " + workload + " --embedded " + directory)
                         .split(" "));
 
-        assertThat(figures.get("name").asText()).isEqualTo(workload);
+        assertThat(figures.get("name").asString()).isEqualTo(workload);
         assertThat(figures.get("records_per_s").asDouble()).isPositive();
         assertThat(figures.get("outputs").asLong()).isPositive();
         assertThat(figures.get("rate_to_loop").asDouble() > 0).isEqualTo(!workload.equals("latency"));
@@ -93,11 +93,11 @@ class LoadsIT {
     void durabilityIsReadFromTheTopic() throws Exception {
         assertThat(figures("produce --durability os", "--embedded", directory.toString())
                         .get("durability")
-                        .asText())
+                        .asString())
                 .isEqualTo("os");
         assertThat(figures("produce", "--embedded", directory.toString())
                         .get("durability")
-                        .asText())
+                        .asString())
                 .isEqualTo("fsync");
     }
 
@@ -137,7 +137,7 @@ class LoadsIT {
             JsonNode figures = figures(load, "--bootstrap", splashdam.listen(0));
 
             assertThat(figures.get("records").asLong()).isEqualTo(500);
-            assertThat(figures.get("durability").asText()).isEqualTo("fsync");
+            assertThat(figures.get("durability").asString()).isEqualTo("fsync");
             assertThat(Broker.of(splashdam).client().cluster().topics().stream().map(topic -> topic.name()))
                     .as("topics made for a run are removed")
                     .noneMatch(name -> name.startsWith("perf-"));
@@ -149,7 +149,7 @@ class LoadsIT {
                         Arrays.stream(load.split(" ")),
                         Stream.of(where, value, "--records", "500", "--warmup", "0", "-o", "json"))
                 .toArray(String[]::new));
-        assertThat(last.fieldNames()).toIterable().containsAll(CONTRACT);
+        assertThat(last.propertyNames()).containsAll(CONTRACT);
         return last;
     }
 

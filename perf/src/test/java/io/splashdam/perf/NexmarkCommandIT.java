@@ -2,7 +2,6 @@ package io.splashdam.perf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.shell.Json;
@@ -18,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The command compares every run with the reference, so its exit code says whether the results were right. */
 class NexmarkCommandIT {
@@ -31,8 +31,8 @@ class NexmarkCommandIT {
     void anEmbeddedQueryRunsColdAndWarm() throws IOException {
         List<JsonNode> lines = lines("--queries 4 --events 2000 --embedded " + directory);
 
-        assertThat(lines).extracting(line -> line.get("run").asText()).containsExactly("cold", "warm");
-        assertThat(lines.get(1).get("query").asText()).isEqualTo("q4");
+        assertThat(lines).extracting(line -> line.get("run").asString()).containsExactly("cold", "warm");
+        assertThat(lines.get(1).get("query").asString()).isEqualTo("q4");
         assertThat(lines.get(1).get("events").asLong()).isEqualTo(2000);
         assertThat(lines.get(1).get("events_per_s").asDouble()).isPositive();
     }

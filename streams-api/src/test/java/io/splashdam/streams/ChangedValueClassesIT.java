@@ -20,8 +20,6 @@ import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.serde.JsonSerde;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -254,13 +252,8 @@ class ChangedValueClassesIT {
     }
 
     private static KStream<String, Object> read(StreamsBuilder builder, String topic, Class<Object> type) {
-        return builder.stream(topic, Consumed.with(TEXT, TEXT)).mapValues(json -> {
-            try {
-                return JsonSerde.newMapper().readValue(json, type);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        return builder.stream(topic, Consumed.with(TEXT, TEXT))
+                .mapValues(json -> JsonSerde.newMapper().readValue(json, type));
     }
 
     private Reducer<Object> noting(String operator) {

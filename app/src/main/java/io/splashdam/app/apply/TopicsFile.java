@@ -1,10 +1,5 @@
 package io.splashdam.app.apply;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.splashdam.shell.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +9,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Parses the file of {@code apply}. Pure.
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class TopicsFile {
-    private static final ObjectMapper YAML = new ObjectMapper(YAMLFactory.builder()
+    private static final ObjectMapper YAML = YAMLMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build());
+            .build();
     private static final Set<String> KNOWN = Set.of("partitions", "replication-factor", "configs");
     private static final String EXAMPLE = "write topics: {orders: {partitions: 6, configs: {retention.ms: 60000}}}";
 
@@ -51,7 +51,7 @@ final class TopicsFile {
     private static JsonNode read(String text, String file) {
         try {
             return YAML.readTree(text);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             String where = e.getLocation() == null
                     ? ""
                     : " line " + e.getLocation().getLineNr() + " column "
@@ -130,7 +130,7 @@ final class TopicsFile {
                     "topics." + topic + ".configs." + key + " contains keys",
                     "write the full name of the setting, including dots");
         }
-        return value.asText();
+        return value.asString("");
     }
 
     private CommandFailure invalid(String what, String remedy) {

@@ -1,7 +1,5 @@
 package io.splashdam.app.connect;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.Json;
@@ -12,6 +10,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the settings of connectors in the formats of Kafka Connect: properties, or JSON with or without {@code config}. */
 final class ConnectorFiles {
@@ -41,7 +41,7 @@ final class ConnectorFiles {
         JsonNode root;
         try {
             root = Json.read(Files.readString(file));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             // The parser's message may quote a secret.
             throw CommandFailure.usage(
                     file + " is not valid JSON",
@@ -58,14 +58,14 @@ final class ConnectorFiles {
         }
         JsonNode given = root.path("config").isObject() ? root.get("config") : root;
         for (var setting : given.properties()) {
-            if (setting.getValue().isContainerNode() || setting.getValue().isNull()) {
+            if (setting.getValue().isContainer() || setting.getValue().isNull()) {
                 throw CommandFailure.usage(
                         file + ": " + setting.getKey() + " is not a string", "write lists as \"a,b\"");
             }
         }
         Map<String, String> config = Connectors.strings(given);
         if (root.hasNonNull("name")) {
-            config.put("name", root.get("name").asText());
+            config.put("name", root.get("name").asString(""));
         }
         return config;
     }

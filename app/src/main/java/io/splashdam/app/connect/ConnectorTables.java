@@ -1,7 +1,5 @@
 package io.splashdam.app.connect;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.plugin.PluginErrors;
 import io.splashdam.pipeline.internal.plugin.Secrets;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Prints connectors, plugins and offsets, as tables or as JSON. It prints no settings. */
 record ConnectorTables(Connectors connectors, PrintStream out, boolean isJson) {
@@ -63,7 +63,7 @@ record ConnectorTables(Connectors connectors, PrintStream out, boolean isJson) {
         Secrets secrets = new Secrets().add(config);
         return new Row(
                 name,
-                connector.at("/info/type").asText(),
+                connector.at("/info/type").asString(""),
                 PluginDefinition.system(config),
                 status.state(),
                 status.tasks(),
@@ -78,8 +78,8 @@ record ConnectorTables(Connectors connectors, PrintStream out, boolean isJson) {
         try {
             return offsetsOf(name).stream()
                     .map(each -> each.at("/offset/kafka_offset").isNumber()
-                            ? each.at("/partition/kafka_topic").asText() + "-" + each.at("/partition/kafka_partition")
-                                    + "=" + each.at("/offset/kafka_offset")
+                            ? each.at("/partition/kafka_topic").asString("") + "-"
+                                    + each.at("/partition/kafka_partition") + "=" + each.at("/offset/kafka_offset")
                             : text(each.path("offset")))
                     .collect(Collectors.joining(", "));
         } catch (CommandFailure e) {
@@ -103,8 +103,8 @@ record ConnectorTables(Connectors connectors, PrintStream out, boolean isJson) {
         Secrets secrets = new Secrets().add(connectors.config(name));
         // Some sources name their partitions by a URL with its password.
         offsets.forEach(each -> each.path("partition").properties().forEach(field -> {
-            if (field.getValue().isTextual()) {
-                field.setValue(TextNode.valueOf(secrets.hide(field.getValue().asText())));
+            if (field.getValue().isString()) {
+                field.setValue(StringNode.valueOf(secrets.hide(field.getValue().asString(""))));
             }
         }));
         var table = new Table("PARTITION", "OFFSET");
@@ -116,9 +116,9 @@ record ConnectorTables(Connectors connectors, PrintStream out, boolean isJson) {
         JsonNode plugins = connectors.api().get("/connector-plugins");
         var table = new Table("CLASS", "TYPE", "VERSION");
         plugins.forEach(each -> table.row(
-                each.path("class").asText(),
-                each.path("type").asText(),
-                each.path("version").asText()));
+                each.path("class").asString(""),
+                each.path("type").asString(""),
+                each.path("version").asString("")));
         print(plugins, table);
     }
 

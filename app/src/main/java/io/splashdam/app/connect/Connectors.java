@@ -1,6 +1,5 @@
 package io.splashdam.app.connect;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.pipeline.internal.plugin.PluginErrors;
 import io.splashdam.pipeline.internal.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /** Changes single connectors, and waits for the effect. Owned by one thread. */
 record Connectors(RestApi api) {
@@ -19,7 +19,7 @@ record Connectors(RestApi api) {
             "--connect",
             "splashdam broker --connect HOST:PORT",
             Connectors::isTemporary,
-            body -> PluginErrors.of(body.path("message").asText().replace('\n', ' ')));
+            body -> PluginErrors.of(body.path("message").asString("").replace('\n', ' ')));
 
     private static final int NOT_FOUND = 404;
     private static final int REBALANCING = 409;
@@ -46,7 +46,7 @@ record Connectors(RestApi api) {
     static Map<String, String> strings(JsonNode object) {
         Map<String, String> values = new TreeMap<>();
         object.properties()
-                .forEach(each -> values.put(each.getKey(), each.getValue().asText()));
+                .forEach(each -> values.put(each.getKey(), each.getValue().asString("")));
         return values;
     }
 
@@ -75,7 +75,7 @@ record Connectors(RestApi api) {
                 () -> api.get(path(name) + "/status"),
                 status -> status.path("tasks").isEmpty()
                         && List.of(Status.STOPPED, Status.FAILED)
-                                .contains(status.at("/connector/state").asText()));
+                                .contains(status.at("/connector/state").asString("")));
     }
 
     void pause(String name) {

@@ -1,6 +1,5 @@
 package io.splashdam.app.connect;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.plugin.PluginErrors;
 import io.splashdam.pipeline.internal.plugin.Secrets;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** Implements {@code --apply}: validates all connectors, starts them, and sets all back if one fails. */
 final class Deployment {
@@ -81,8 +81,9 @@ final class Deployment {
                     .api()
                     .send("PUT", "/connector-plugins/" + plugin + "/config/validate", config)
                     .path("configs")) {
-                List<String> own = errors.computeIfAbsent(each.at("/value/name").asText(), any -> new ArrayList<>());
-                each.at("/value/errors").forEach(error -> own.add(error.asText()));
+                List<String> own =
+                        errors.computeIfAbsent(each.at("/value/name").asString(""), any -> new ArrayList<>());
+                each.at("/value/errors").forEach(error -> own.add(error.asString("")));
             }
         } catch (CommandFailure e) {
             throw new CommandFailure(

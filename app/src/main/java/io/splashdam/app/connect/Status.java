@@ -1,10 +1,10 @@
 package io.splashdam.app.connect;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sums up the states of a connector and its tasks.
@@ -21,8 +21,8 @@ record Status(String state, int tasks, int runningTasks, List<String> workers, S
 
     /** @param info the connector's resource, which also lists the tasks that have no status yet */
     static Status of(JsonNode info, JsonNode status) {
-        List<String> ofTasks = status.path("tasks").findValuesAsText("state");
-        Set<String> states = new HashSet<>(status.findValuesAsText("state"));
+        List<String> ofTasks = status.path("tasks").findValuesAsString("state");
+        Set<String> states = new HashSet<>(status.findValuesAsString("state"));
         int tasks = info.path("tasks").size();
         String state = states.contains(FAILED)
                 ? FAILED
@@ -34,8 +34,8 @@ record Status(String state, int tasks, int runningTasks, List<String> workers, S
                 tasks,
                 Collections.frequency(ofTasks, RUNNING),
                 (tasks == 0 ? status : status.path("tasks"))
-                        .findValuesAsText("worker_id").stream().distinct().toList(),
-                status.findValuesAsText("trace").stream().findFirst().orElse(""));
+                        .findValuesAsString("worker_id").stream().distinct().toList(),
+                status.findValuesAsString("trace").stream().findFirst().orElse(""));
     }
 
     boolean is(String... states) {

@@ -1,6 +1,5 @@
 package io.splashdam.app.letters;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConsoleOptions;
 import io.splashdam.shell.ExitCode;
@@ -22,6 +21,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** Implements {@code splashdam dead-letters}. The console does the work, so that both handle each letter only once. */
 @Command(
@@ -82,7 +82,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
     /** Holds the letters of a topic that have the same error, as the console describes them. */
     private record Group(JsonNode topic, JsonNode letters) {
         String cause(String field) {
-            return letters.path("cause").path(field).asText();
+            return letters.path("cause").path(field).asString("");
         }
 
         Row row() {
@@ -91,8 +91,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
                     .replaceFirst("-KSTREAM-[A-Z-]+-\\d{10}$", " (without a name)");
             String exception = cause("exception").substring(cause("exception").lastIndexOf('.') + 1);
             return new Row(
-                    topic.path("topic").asText(),
-                    letters.path("id").asText().substring(0, ID_CHARS),
+                    topic.path("topic").asString(""),
+                    letters.path("id").asString("").substring(0, ID_CHARS),
                     letters.path("count").asInt(),
                     !cause("obstacle").isEmpty() ? "" : step.isEmpty() ? "topic " + cause("topic") : "retry " + step,
                     // Whoever can write a letter chooses this text.
@@ -132,7 +132,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
     private List<Group> select(RestApi api) {
         JsonNode errors = api.repeat(
                 () -> api.find("/api/errors"),
-                all -> all.path("problem").asText().isEmpty());
+                all -> all.path("problem").asString("").isEmpty());
         if (errors.isMissingNode()) {
             throw CommandFailure.notFound(
                     "this console belongs to a process without a broker, so it has no dead letters",
@@ -141,21 +141,22 @@ public final class DeadLettersCommand implements Callable<Integer> {
         String wanted = action.replay != null ? action.replay : action.dismiss;
         List<Group> groups = new ArrayList<>();
         boolean isFound = action.isListing;
-        warn(errors.path("problem").asText());
+        warn(errors.path("problem").asString(""));
         for (JsonNode topic : errors.path("topics")) {
-            if (action.isListing || topic.path("topic").asText().equals(wanted)) {
+            if (action.isListing || topic.path("topic").asString("").equals(wanted)) {
                 isFound = true;
                 topic.path("groups").forEach(letters -> groups.add(new Group(topic, letters)));
-                warn(topic.path("problem").asText());
+                warn(topic.path("problem").asString(""));
                 long more = topic.path("unexamined").asLong();
                 warn(
                         more == 0
                                 ? ""
                                 : "Up to " + more + " more letters of "
-                                        + topic.path("topic").asText() + " are not listed yet; repeat the command.");
+                                        + topic.path("topic").asString("")
+                                        + " are not listed yet; repeat the command.");
             }
         }
-        groups.removeIf(group -> !group.letters.path("id").asText().startsWith(error));
+        groups.removeIf(group -> !group.letters.path("id").asString("").startsWith(error));
         if (!isFound || (groups.isEmpty() && !error.isEmpty())) {
             throw CommandFailure.notFound(
                     isFound

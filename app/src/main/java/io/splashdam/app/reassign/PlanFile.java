@@ -1,6 +1,5 @@
 package io.splashdam.app.reassign;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.failure.FailureText;
 import io.splashdam.console.replicas.Move;
 import io.splashdam.shell.CommandFailure;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import tools.jackson.databind.JsonNode;
 
 /** Reads and writes the files of {@code kafka-reassign-partitions}. */
 final class PlanFile {
@@ -36,7 +36,7 @@ final class PlanFile {
         file.partitions().forEach((id, entry) -> {
             plan.put(id, replicas(file, id, entry.path("replicas")));
             for (JsonNode directory : entry.path("log_dirs")) {
-                if (!directory.asText().equals("any")) {
+                if (!directory.asString("").equals("any")) {
                     throw CommandFailure.usage(
                             path + ": " + id + " has the log directory " + directory,
                             "moves between directories are not supported, so remove log_dirs");
@@ -63,10 +63,10 @@ final class PlanFile {
         var file = new PartitionsFile(path, "{\"version\": 1, \"topics\": [{\"topic\": \"t\"}]}");
         List<String> topics = new ArrayList<>();
         for (JsonNode entry : file.array("topics")) {
-            if (!entry.path("topic").isTextual()) {
+            if (!entry.path("topic").isString()) {
                 throw file.invalid("topic is missing in " + entry);
             }
-            topics.add(entry.path("topic").asText());
+            topics.add(entry.path("topic").asString(""));
         }
         if (topics.isEmpty()) {
             throw file.invalid("the list of topics is empty");

@@ -2,8 +2,6 @@ package io.splashdam.app.schemas;
 
 import static io.splashdam.schemas.client.RegistryClient.segment;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.RegistryRefusal;
 import io.splashdam.schemas.client.RegistryUnavailableException;
@@ -22,6 +20,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Copies one registry into another, with its ids and versions. It compares both first, and writes only what is missing,
@@ -90,7 +90,7 @@ final class RegistryCopy {
         List<Name> missing = ordered.stream()
                 .filter(name -> !to.versions().containsKey(name))
                 .toList();
-        String mode = target.send("GET", "/mode", null).path("mode").asText();
+        String mode = target.send("GET", "/mode", null).path("mode").asString("");
         target.send("PUT", "/mode?force=true", Map.of("mode", "IMPORT"));
         int present = ordered.size() - missing.size();
         ordered.removeAll(write(missing, from));
@@ -115,16 +115,16 @@ final class RegistryCopy {
         var content = new Content(new ArrayList<>(), new LinkedHashMap<>(), new HashSet<>());
         JsonNode subjects = registry.send("GET", "/subjects?deleted=true", null);
         for (JsonNode each : subjects) {
-            String subject = each.asText();
+            String subject = each.asString("");
             if (subject.startsWith(":.")) {
                 skipped.add("subject " + subject + " of the " + role + ": Contexts are not supported.");
                 continue;
             }
             for (JsonNode number : registry.send("GET", versions(subject) + "?deleted=true", null)) {
-                var name = new Name(subject, number.asInt());
+                var name = new Name(subject, number.asInt(0));
                 try {
                     JsonNode version = registry.send("GET", versions(subject) + "/" + number + "?deleted=true", null);
-                    highestId = Math.max(highestId, version.path("id").asInt());
+                    highestId = Math.max(highestId, version.path("id").asInt(0));
                     content.versions().put(name, SchemaVersion.of(version));
                 } catch (RegistryRefusal e) {
                     skipped.add(name + " in the " + role + ": " + e.getMessage());
@@ -133,7 +133,7 @@ final class RegistryCopy {
                         "read " + content.subjects().size() + " of " + subjects.size() + " subjects of the " + role);
             }
             registry.find("GET", versions(subject), null)
-                    .forEach(number -> content.visible().add(new Name(subject, number.asInt())));
+                    .forEach(number -> content.visible().add(new Name(subject, number.asInt(0))));
             content.subjects().add(subject);
         }
         return content;
@@ -219,9 +219,9 @@ final class RegistryCopy {
 
     private void configure(String path, JsonNode config) {
         config.forEachEntry((field, value) -> {
-            boolean isSet = value.isContainerNode()
+            boolean isSet = value.isContainer()
                     ? !value.isEmpty()
-                    : value.asBoolean(!value.asText("").isEmpty());
+                    : value.asBoolean(!value.asString("").isEmpty());
             if (isSet || (field.equals("normalize") && value.isBoolean())) {
                 trySend(
                         field + " of " + path,

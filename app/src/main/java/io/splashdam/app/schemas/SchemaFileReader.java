@@ -1,7 +1,5 @@
 package io.splashdam.app.schemas;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.splashdam.schemas.client.SchemaFiles;
 import io.splashdam.schemas.format.InvalidSchemaException;
 import io.splashdam.schemas.format.ProtobufSchema;
@@ -22,6 +20,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Reads a schema and the files that it refers to. The parser reports the references that have no file. */
 final class SchemaFileReader {
@@ -103,7 +104,7 @@ final class SchemaFileReader {
                         .map(each -> each.group(1))
                         .filter(each -> !ProtobufSchema.isBuiltIn(each))
                         .forEach(names::add);
-            case JSON -> json(text).findValuesAsText("$ref").forEach(each -> names.add(each.replaceFirst("#.*", "")));
+            case JSON -> json(text).findValuesAsString("$ref").forEach(each -> names.add(each.replaceFirst("#.*", "")));
             case AVRO -> addAvroNames(json(text), "", new HashSet<>(), names);
         }
         names.remove("");
@@ -119,16 +120,17 @@ final class SchemaFileReader {
             String inner = name.substring(0, Math.max(0, name.lastIndexOf('.')));
             List.of("type", "items", "values").forEach(part -> addAvroNames(type.path(part), inner, defined, used));
             type.path("fields").forEach(field -> addAvroNames(field.path("type"), inner, defined, used));
-        } else if (!type.asText()
+        } else if (!type.asString("")
                         .matches("|null|boolean|int|long|float|double|bytes|string|record|error|enum|array|map|fixed")
-                && !defined.contains(fullName(type.asText(), namespace))) {
-            used.add(fullName(type.asText(), namespace));
+                && !defined.contains(fullName(type.asString(""), namespace))) {
+            used.add(fullName(type.asString(""), namespace));
         }
     }
 
     private static String fullName(JsonNode definition, String namespace) {
         return fullName(
-                definition.path("name").asText(), definition.path("namespace").asText(namespace));
+                definition.path("name").asString(""),
+                definition.path("namespace").asString(namespace));
     }
 
     private static String fullName(String name, String namespace) {
@@ -173,7 +175,7 @@ final class SchemaFileReader {
     private static JsonNode json(String text) {
         try {
             return Json.read(text);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             return MissingNode.getInstance();
         }
     }

@@ -2,7 +2,6 @@ package io.splashdam.app.schemas;
 
 import static io.splashdam.schemas.client.RegistryClient.segment;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.app.registry.RegistryOptions;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.RegistryRefusal;
@@ -34,6 +33,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Implements {@code splashdam schemas}.
@@ -232,8 +232,10 @@ public final class SchemasCommand implements Callable<Integer> {
         try {
             String path = "/compatibility/subjects" + segment(subject) + "/versions?verbose=true";
             JsonNode result = registry.send("POST", path, registry.request(schema, false));
-            List<String> reasons =
-                    result.path("messages").valueStream().map(JsonNode::asText).toList();
+            List<String> reasons = result.path("messages")
+                    .valueStream()
+                    .map(JsonNode::asString)
+                    .toList();
             return result.path("is_compatible").asBoolean()
                     ? List.of()
                     : reasons.isEmpty() ? List.of("The registry gives no reason.") : reasons;
@@ -260,7 +262,7 @@ public final class SchemasCommand implements Callable<Integer> {
         RegistryClient registry = registry();
         List<Row> rows = registry.send("GET", "/subjects", null)
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .sorted()
                 .map(name -> new Row(registry.version(name, "latest")))
                 .toList();
@@ -307,7 +309,7 @@ public final class SchemasCommand implements Callable<Integer> {
         JsonNode own = name == null ? null : registry.find("GET", "/config" + segment(name), null);
         return (own != null && own.hasNonNull("compatibilityLevel") ? own : registry.send("GET", "/config", null))
                 .path("compatibilityLevel")
-                .asText();
+                .asString("");
     }
 
     private void compatibility(String level) {

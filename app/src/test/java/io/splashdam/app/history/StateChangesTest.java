@@ -2,7 +2,6 @@ package io.splashdam.app.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.app.CommandRun;
 import io.splashdam.shell.Json;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The clock of broker 2 is an hour behind, and it has skipped some states. */
 class StateChangesTest {
@@ -40,17 +40,17 @@ class StateChangesTest {
     void changesAreOrderedWithoutClocksAndShownOnce() throws IOException {
         JsonNode result = run("--logs", directory.toString());
 
-        assertThat(result.findValuesAsText("metadata_offset"))
+        assertThat(result.findValuesAsString("metadata_offset"))
                 .containsExactly("10", "20", "20", "25", "30", "35", "40");
         assertThat(result.at("/events/2/logged_by")).hasToString("[1,2]");
         assertThat(result.at("/events/2/details")).hasToString("{\"leader\":1,\"isr\":[1,2]}");
-        assertThat(result.at("/warnings/0").asText()).contains("1 unreadable line");
+        assertThat(result.at("/warnings/0").asString()).contains("1 unreadable line");
     }
 
     @Test
     void changesAreFiltered() throws IOException {
         assertThat(run("--topic", "a.*").get("events")).hasSize(4);
-        assertThat(run("--topic", "a-b", "--partition", "1").findValuesAsText("event"))
+        assertThat(run("--topic", "a-b", "--partition", "1").findValuesAsString("event"))
                 .containsExactly("partition.deleted");
         assertThat(run("--since", "2026-01-01T12:00:01", "--until", "2026-01-01T12:00:02")
                         .get("events"))

@@ -2,7 +2,6 @@ package io.splashdam.app.perf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.app.Main;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.Terminal;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code perf soak} for {@code -Dsoak.minutes}. The figures and their plot stay in {@code target/soak}. */
 @Tag("soak")
@@ -51,9 +51,9 @@ class MixedLoadSoakIT {
         assertThat(exitCode).as(report).isZero();
         JsonNode growth = Json.read(report).get("growth");
         assertThat(growth)
-                .filteredOn(row -> !row.get("quantity").asText().matches("cpu_.*|p\\d+_ms"))
+                .filteredOn(row -> !row.get("quantity").asString().matches("cpu_.*|p\\d+_ms"))
                 .hasSize(10)
-                .allMatch(row -> row.get("verdict").asText().equals("STEADY"));
+                .allMatch(row -> row.get("verdict").asString().equals("STEADY"));
         assertThat(Files.readAllLines(RESULTS.resolve("soak.csv"))).hasSize(1 + MINUTES * 60 / INTERVAL_S);
         assertThat(data).isEmptyDirectory();
         assertThat(ProcessHandle.current().children()).isEmpty();

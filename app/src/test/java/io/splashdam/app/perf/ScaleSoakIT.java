@@ -2,7 +2,6 @@ package io.splashdam.app.perf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.app.Main;
 import io.splashdam.perf.scale.Curve;
 import io.splashdam.shell.Json;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Measures one point of each curve briefly. The command itself checks that the records are complete. */
 @Tag("soak")

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.app.CommandRun;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
@@ -56,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Starts a pipeline or one of its applications again: file ─► raw ─► p ─► words ─► p-sum ─► sums ─► table. The first id is a
@@ -432,8 +432,8 @@ class ResetIT {
         List<String> topics = new ArrayList<>();
         for (JsonNode step :
                 Json.read(ok("reset -o json --application-id " + id).out()).path("steps")) {
-            if (step.path("action").asText().equals("delete topic")) {
-                topics.add(step.path("name").asText());
+            if (step.path("action").asString().equals("delete topic")) {
+                topics.add(step.path("name").asString());
             }
         }
         return topics;

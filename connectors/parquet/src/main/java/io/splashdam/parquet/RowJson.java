@@ -1,11 +1,9 @@
 package io.splashdam.parquet;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.charset.CharacterCodingException;
 import java.time.DateTimeException;
 import org.apache.parquet.example.data.Group;
@@ -16,10 +14,14 @@ import org.apache.parquet.schema.LogicalTypeAnnotation.MapKeyValueTypeAnnotation
 import org.apache.parquet.schema.LogicalTypeAnnotation.MapLogicalTypeAnnotation;
 import org.apache.parquet.schema.Type;
 import org.apache.parquet.schema.Type.Repetition;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Writes a row as a JSON object. Structs and maps become objects, and lists become arrays. */
 final class RowJson {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactory.builderWithJackson2Defaults().build();
 
     private final JsonGenerator out;
     private final boolean readsBinaryAsString;
@@ -29,24 +31,24 @@ final class RowJson {
         this.readsBinaryAsString = readsBinaryAsString;
     }
 
-    static byte[] of(Group row, boolean readsBinaryAsString) throws IOException, BadFormat {
+    static byte[] of(Group row, boolean readsBinaryAsString) throws BadFormat {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-        try (JsonGenerator out = JSON.createGenerator(bytes)) {
+        try (JsonGenerator out = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
             new RowJson(out, readsBinaryAsString).struct(row);
         }
         return bytes.toByteArray();
     }
 
-    private void struct(Group group) throws IOException, BadFormat {
+    private void struct(Group group) throws BadFormat {
         out.writeStartObject();
         for (int field = 0; field < group.getType().getFieldCount(); field++) {
-            out.writeFieldName(group.getType().getFieldName(field));
+            out.writeName(group.getType().getFieldName(field));
             field(group, field);
         }
         out.writeEndObject();
     }
 
-    private void field(Group group, int field) throws IOException, BadFormat {
+    private void field(Group group, int field) throws BadFormat {
         int count = group.getFieldRepetitionCount(field);
         if (group.getType().getType(field).isRepetition(Repetition.REPEATED)) {
             out.writeStartArray();
@@ -61,7 +63,7 @@ final class RowJson {
         }
     }
 
-    private void value(Group group, int field, int index) throws IOException, BadFormat {
+    private void value(Group group, int field, int index) throws BadFormat {
         Type type = group.getType().getType(field);
         LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
         if (logical instanceof JsonLogicalTypeAnnotation) {
@@ -78,7 +80,7 @@ final class RowJson {
     }
 
     /** Older writers leave out the group around each element. These rules are those of Parquet's LogicalTypes.md. */
-    private void list(Group list) throws IOException, BadFormat {
+    private void list(Group list) throws BadFormat {
         Type repeated = list.getType().getType(0);
         if (repeated.isPrimitive()
                 || repeated.asGroupType().getFieldCount() > 1
@@ -94,7 +96,7 @@ final class RowJson {
         out.writeEndArray();
     }
 
-    private void map(Group map) throws IOException, BadFormat {
+    private void map(Group map) throws BadFormat {
         out.writeStartObject();
         for (int index = 0; index < map.getFieldRepetitionCount(0); index++) {
             Group entry = map.getGroup(0, index);
@@ -103,7 +105,7 @@ final class RowJson {
                 throw new BadFormat("the column " + map.getType().getName() + " is a map with nested keys or without"
                         + " values, which JSON cannot represent; export it as a list");
             }
-            out.writeFieldName(scalar(entry, 0, 0).toString());
+            out.writeName(scalar(entry, 0, 0).toString());
             field(entry, 1);
         }
         out.writeEndObject();
@@ -120,11 +122,16 @@ final class RowJson {
     }
 
     /** The generator writes NaN and infinity as strings. */
-    private void write(Object scalar) throws IOException {
-        if (scalar instanceof BigDecimal decimal) {
-            out.writeNumber(decimal.toPlainString());
-        } else {
-            out.writeObject(scalar);
+    private void write(Object scalar) {
+        switch (scalar) {
+            case String text -> out.writeString(text);
+            case Long number -> out.writeNumber(number);
+            case Double number -> out.writeNumber(number);
+            case Float number -> out.writeNumber(number);
+            case Boolean flag -> out.writeBoolean(flag);
+            case BigDecimal decimal -> out.writeNumber(decimal.toPlainString());
+            case BigInteger number -> out.writeNumber(number);
+            default -> throw new IllegalStateException("Expected a scalar of JSON, but found " + scalar.getClass());
         }
     }
 }

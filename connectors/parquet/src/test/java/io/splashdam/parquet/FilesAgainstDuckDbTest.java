@@ -2,8 +2,6 @@ package io.splashdam.parquet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.CollectingOutput;
 import io.splashdam.connect.TestSource;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares the rows of generated files with those that DuckDB reads with the same settings. The seed is the parameter. */
 class FilesAgainstDuckDbTest {
@@ -179,7 +179,7 @@ class FilesAgainstDuckDbTest {
         for (String column : COLUMNS) {
             JsonNode field = object.required(column);
             boolean isAmount = column.equals("amount") && !field.isNull();
-            row.add(isAmount ? new BigDecimal(field.asText()).setScale(2).toPlainString() : field.asText());
+            row.add(isAmount ? new BigDecimal(field.asString()).setScale(2).toPlainString() : field.asString("null"));
         }
         return row.toString();
     }

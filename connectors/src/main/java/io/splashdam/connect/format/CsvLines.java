@@ -1,6 +1,5 @@
 package io.splashdam.connect.format;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.connect.internal.parse.CsvColumns;
 import io.splashdam.connect.internal.parse.Formulas;
 import io.splashdam.connect.internal.parse.Keys;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Reads comma-separated values (RFC 4180). The header of a file is its first line that has the key, or without a key its

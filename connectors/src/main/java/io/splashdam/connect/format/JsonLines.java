@@ -1,21 +1,22 @@
 package io.splashdam.connect.format;
 
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.connect.internal.parse.JsonElements;
 import io.splashdam.connect.internal.parse.JsonKeys;
 import io.splashdam.connect.internal.parse.JsonText;
 import io.splashdam.connect.internal.parse.JsonTokens;
 import io.splashdam.connect.internal.parse.Keys;
 import io.splashdam.connect.internal.parse.StrictText;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads lines that each contain a JSON object. The value of a record is the unchanged line; blank lines are skipped.
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code {"$oid":"a1"}}
  */
 public record JsonLines(@Nullable String key) implements RecordFormat {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     /** Also matches strings, so that their content is skipped. */
     private static final Pattern NON_FINITE = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(NaN|-?Infinity)");
@@ -64,26 +66,26 @@ public record JsonLines(@Nullable String key) implements RecordFormat {
                 throw new BadFormat("has several values; write each object on its own line, or put them into an array");
             }
             if (parser.nextToken() != null) {
-                throw new JsonParseException(parser, "expected the end of the line after the object");
+                throw new StreamReadException(parser, "expected the end of the line after the object");
             }
             if (key != null && found == null) {
                 found = keyInOtherSpelling(text, key);
             }
             byte[] value = text.equals(line) ? record : text.strip().getBytes(StandardCharsets.UTF_8);
             return new Parsed(found, text.indexOf('\n') < 0 ? value : JsonText.compact(value));
-        } catch (JsonParseException e) {
+        } catch (StreamReadException e) {
             int row = e.getLocation().getLineNr();
             throw new BadFormat(
                     "not JSON, " + (row > 1 ? "line " + row + " of the object, " : "") + "column "
                             + e.getLocation().getColumnNr() + ": "
                             + e.getOriginalMessage().lines().findFirst().orElse(""),
                     JsonElements.isUnclosed(record));
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new BadFormat("exceeds a limit of the JSON parser: " + e.getMessage());
         }
     }
 
-    private static byte[] keyInOtherSpelling(String object, String key) throws IOException, BadFormat {
+    private static byte[] keyInOtherSpelling(String object, String key) throws BadFormat {
         List<String> names = JsonTokens.namesOf(object);
         int index = Keys.columnOf(key, names, BadFormat::new);
         try (JsonParser parser = JsonTokens.parserOf(object)) {

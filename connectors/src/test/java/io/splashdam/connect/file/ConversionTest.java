@@ -146,7 +146,7 @@ class ConversionTest {
             [1]; not a JSON object
             {"x":1; not JSON
             {"x":1} 2; text after the end
-            {"x":1,"x":2}; Duplicate field
+            {"x":1,"x":2}; Duplicate Object property
             {"x":"\\ud800"}; surrogate
             {"x":1,"n":1.5}; types=n:double
             {"record_date":1}; rename the field

@@ -2,7 +2,6 @@ package io.splashdam.connect.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.format.JsonLines;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 @Timeout(120)
 class CsvFormulasIT {

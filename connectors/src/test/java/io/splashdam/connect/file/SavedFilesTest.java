@@ -6,8 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.connect.TestSource;
 import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.CsvLines;
@@ -25,6 +23,8 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Reads files as people save them. An ordinary file gives the result of a clean one, and any other names its remedy. */
 class SavedFilesTest extends DataFilesFixture {

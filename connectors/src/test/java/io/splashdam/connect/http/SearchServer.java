@@ -1,9 +1,5 @@
 package io.splashdam.connect.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -17,6 +13,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.zip.GZIPInputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores documents by id, as the bulk API of Elasticsearch does, and fails at random: it rejects requests and
@@ -90,8 +90,8 @@ public final class SearchServer implements AutoCloseable {
         String[] lines = body.split("\n", -1);
         for (int at = 0; at + 1 < lines.length; at++) {
             JsonNode action = JSON.readTree(lines[at]);
-            String operation = action.fieldNames().next();
-            String id = action.path(operation).path("_id").asText();
+            String operation = action.propertyNames().iterator().next();
+            String id = action.path(operation).path("_id").asString();
             ObjectNode item = items.addObject().putObject(operation);
             boolean isRefused = isPartial && random.nextInt(4) == 0;
             boolean isDelete = operation.equals("delete");

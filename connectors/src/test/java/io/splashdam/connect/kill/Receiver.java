@@ -1,8 +1,5 @@
 package io.splashdam.connect.kill;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.FileOutputStream;
@@ -17,6 +14,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs an unreliable HTTP server: {@code Receiver FILE SEED}. One request in ten is rejected, disconnected, partly accepted,
@@ -84,7 +84,7 @@ final class Receiver {
         String[] lines = body.split("\n", -1);
         for (int i = 0; i + 1 < lines.length; i += 2) {
             JsonNode action = JSON.readTree(lines[i]);
-            documents.add(new Document(action.path("index").path("_id").asText(), lines[i + 1]));
+            documents.add(new Document(action.path("index").path("_id").asString(), lines[i + 1]));
         }
         return documents;
     }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the command {@code perf} of a program whose source would move its files, and whose sink would write a table. */
 class BenchmarkIT {
@@ -70,7 +70,7 @@ class BenchmarkIT {
         assertThat(files()).isEqualTo(before);
         assertThat(err.toString(UTF_8)).contains("your functions do run", "sink.sales-sink discards its records");
         assertThat(result.at("/totals/steps"))
-                .filteredOn(step -> step.get("name").asText().equals("join"))
+                .filteredOn(step -> step.get("name").asString().equals("join"))
                 .singleElement()
                 .satisfies(join -> {
                     // The warm-up has as many records as one second.
@@ -83,8 +83,8 @@ class BenchmarkIT {
     void aFunctionThatCannotKeepUpIsNamedWithItsLine() throws IOException {
         JsonNode result = perf("--rate", "1500", "--seconds", "2");
 
-        assertThat(result.get("limit").asText()).isEqualTo("app.join");
-        assertThat(result.at("/busiest_step/step").asText()).matches("mapValues \\(BenchmarkIT.java:\\d+\\)");
+        assertThat(result.get("limit").asString()).isEqualTo("app.join");
+        assertThat(result.at("/busiest_step/step").asString()).matches("mapValues \\(BenchmarkIT.java:\\d+\\)");
     }
 
     @Test
@@ -190,7 +190,7 @@ class BenchmarkIT {
 
     private static long recordsOf(String connector, JsonNode result) {
         for (JsonNode each : result.at("/totals/connectors")) {
-            if (each.get("name").asText().equals(connector)) {
+            if (each.get("name").asString().equals(connector)) {
                 return each.get("records").asLong();
             }
         }
@@ -231,8 +231,8 @@ class BenchmarkIT {
 
         double ofLongRun = records * 1e9 / (LAST_CALL_NS.get() - FIRST_CALL_NS.get());
         System.out.printf("reported %s records/s, long run %.0f%n", result.get("steady_rate"), ofLongRun);
-        assertThat(result.get("limit").asText()).isEqualTo("app.join");
-        assertThat(result.at("/busiest_step/frame").asText()).contains("BenchmarkIT.takeOneMillisecond");
+        assertThat(result.get("limit").asString()).isEqualTo("app.join");
+        assertThat(result.at("/busiest_step/frame").asString()).contains("BenchmarkIT.takeOneMillisecond");
         assertThat(result.get("steady_rate").asDouble()).isCloseTo(ofLongRun, withinPercentage(20));
     }
 

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.http.HttpSink;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Asks {@code plan} about edited versions of a pipeline while its service runs. */
 @Timeout(180)
@@ -120,7 +120,7 @@ class PlanBesideServiceIT {
                 .doesNotContain("obstacle");
 
         JsonNode refused = new ObjectMapper().readTree(plan(program(RUNNING.withWindowHours(12)), 5, "-o", "json"));
-        assertThat(refused.get("answer").asText())
+        assertThat(refused.get("answer").asString())
                 .startsWith("A start would be refused")
                 .contains("app.daily");
         assertThat(refused.get("recalculation").get("obstacles")).isEmpty();

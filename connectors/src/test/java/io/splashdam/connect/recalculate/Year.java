@@ -3,8 +3,6 @@ package io.splashdam.connect.recalculate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.http.HttpSink;
@@ -36,6 +34,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serdes;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs a {@link Shop} once a month for a year. Its {@link Origins} and its code change at random, and each run is checked. */
 final class Year implements AutoCloseable {
@@ -72,7 +72,7 @@ final class Year implements AutoCloseable {
         this.hasAlerts = random.nextBoolean();
         diary.add("on change: " + isOnChange + ", alerts: " + hasAlerts);
         receiver.createContext("/", exchange -> {
-            alerts.add(JSON.readTree(exchange.getRequestBody()).get("order").asText());
+            alerts.add(JSON.readTree(exchange.getRequestBody()).get("order").asString());
             exchange.sendResponseHeaders(204, -1);
             exchange.close();
         });
@@ -314,7 +314,7 @@ final class Year implements AutoCloseable {
         List<String> orders = new ArrayList<>();
         for (String json : values) {
             JsonNode order = JSON.readTree(json);
-            orders.add(order.get("id").asText() + "," + order.get("cents").asText());
+            orders.add(order.get("id").asString() + "," + order.get("cents").asString());
         }
         return orders;
     }

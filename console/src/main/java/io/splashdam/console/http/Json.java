@@ -1,28 +1,8 @@
 package io.splashdam.console.http;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.splashdam.broker.console.Page;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.Method;
@@ -33,6 +13,25 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** Converts records from and to JSON. Fractions are rounded to three places, and NaN becomes null. Thread-safe. */
 public final class Json {
@@ -41,33 +40,24 @@ public final class Json {
     /** A token of four bytes can become an object of sixty. */
     private static final long MAX_REQUEST_TOKENS = Runtime.getRuntime().maxMemory() / 1_024;
 
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
-            // Another node may have a newer version.
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-            .addModule(new SimpleModule()
-                    .addSerializer(double.class, new Rounding())
-                    .addSerializer(Double.class, new Rounding()))
-            .build();
+    private static final ObjectMapper MAPPER =
+            builder(StreamReadConstraints.defaults()).build();
 
-    private static final ObjectReader STRICT = MAPPER.reader()
-            .with(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxTokenCount(MAX_REQUEST_TOKENS)
-                            .build())
+    private static final ObjectReader STRICT = builder(StreamReadConstraints.builder()
+                    .maxTokenCount(MAX_REQUEST_TOKENS)
                     .build())
-            .with(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .annotationIntrospector(new RequiredPrimitives())
+            .build()
+            .reader()
+            .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .with(
                     DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
                     DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
                     DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-    private static final class Rounding extends JsonSerializer<Double> {
+    private static final class Rounding extends ValueSerializer<Double> {
         @Override
-        public void serialize(Double value, JsonGenerator out, SerializerProvider unused) throws IOException {
+        public void serialize(Double value, JsonGenerator out, SerializationContext unused) {
             if (!Double.isFinite(value)) {
                 out.writeNull();
             } else if (value == value.longValue() || Math.abs(value) >= 1_000) {
@@ -90,7 +80,33 @@ public final class Json {
         }
     }
 
+    /** Jackson would read a missing primitive as 0. */
+    // A mapper's introspectors are never serialized.
+    @SuppressWarnings("serial")
+    private static final class RequiredPrimitives extends JacksonAnnotationIntrospector {
+        @Override
+        public @Nullable Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember field) {
+            return field.getRawType().isPrimitive() ? Boolean.TRUE : super.hasRequiredMarker(config, field);
+        }
+    }
+
     private Json() {}
+
+    private static JsonMapper.Builder builder(StreamReadConstraints limits) {
+        return JsonMapper.builder(JsonFactory.builderWithJackson2Defaults()
+                        .streamReadConstraints(limits)
+                        .build())
+                .configureForJackson2()
+                .changeDefaultVisibility(usual -> usual.withIsGetterVisibility(JsonAutoDetect.Visibility.NONE))
+                // Another node may have a newer version.
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+                .addModule(new SimpleModule()
+                        .addSerializer(double.class, new Rounding())
+                        .addSerializer(Double.class, new Rounding()));
+    }
 
     /** Returns a value as a response, or throws a {@link Refusal} if that would be too large. */
     static Page page(Object value) {
@@ -98,9 +114,9 @@ public final class Json {
         try {
             MAPPER.writeValue(text, value);
             return Page.of("application/json", text.append('\n').toString());
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             if (!(e.getCause() instanceof Refusal refusal)) {
-                throw new UncheckedIOException(e);
+                throw e;
             }
             // The large rows of one user must not hide those of the others.
             if (value instanceof Listing<?> listing && listing.rows().size() > 1) {
@@ -112,25 +128,17 @@ public final class Json {
 
     /** Returns a value as JSON. */
     public static String write(Object value) {
-        try {
-            return MAPPER.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.writeValueAsString(value);
     }
 
     /** Reads what a console has written. */
     public static <T> T read(String json, Class<T> type) {
-        try {
-            return MAPPER.readValue(json, type);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.readValue(json, type);
     }
 
     static <T extends Record> T readStrictly(byte[] json, Class<T> type) {
         try {
-            T value = STRICT.readValue(json, type);
+            T value = STRICT.forType(type).readValue(json);
             if (value != null) {
                 requireComponents(value);
                 return value;
@@ -140,7 +148,7 @@ public final class Json {
                     + e.getKnownPropertyIds() + ".");
         } catch (StreamConstraintsException e) {
             throw tooComplex();
-        } catch (JsonMappingException e) {
+        } catch (JacksonException e) {
             if (e.getCause() instanceof StreamConstraintsException) {
                 throw tooComplex();
             }
@@ -148,14 +156,12 @@ public final class Json {
                 throw refusal;
             }
             String field = e.getPath().stream()
-                    .map(JsonMappingException.Reference::getFieldName)
+                    .map(JacksonException.Reference::getPropertyName)
                     .filter(Objects::nonNull)
                     .collect(Collectors.joining("."));
             if (!field.isEmpty()) {
                 throw Refusal.badRequest("The field " + field + " is missing or has an invalid value.");
             }
-        } catch (IOException e) {
-            // The message below describes what is expected.
         }
         throw Refusal.badRequest("Expected a JSON object with the fields "
                 + Stream.of(type.getRecordComponents())

@@ -99,7 +99,8 @@ public final class ProduceApi {
         if (id == 0
                 || schemas.find("/schemas/ids/" + id + "/versions?deleted=true")
                         .valueStream()
-                        .noneMatch(version -> version.path("subject").asText().equals(subject))) {
+                        .noneMatch(
+                                version -> version.path("subject").asString("").equals(subject))) {
             throw Refusal.conflict(
                     "The " + part + " has no schema of " + subject
                             + ", so the readers of the topic could not read it; use splashdam produce --subject or --key-subject.");

@@ -1,7 +1,5 @@
 package io.splashdam.console.messages;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.console.filter.Columns;
 import io.splashdam.console.read.Gap;
@@ -10,7 +8,6 @@ import io.splashdam.console.read.TopicReader;
 import io.splashdam.console.read.UnavailableException;
 import io.splashdam.console.schemas.Decoder;
 import io.splashdam.console.search.Search;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +18,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Converts the matches of one request to the rows of a table. */
 final class Rows {
@@ -30,7 +31,8 @@ final class Rows {
     /** Matches that are this close are read together, because they are probably in the same batch. */
     private static final int NEARBY_OFFSETS = 100;
 
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactory.builderWithJackson2Defaults().build();
     private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}\\w@$-]{1,60}");
     private static final Pattern FILTERED_FIELD =
             Pattern.compile("\\bvalue\\.([\\w-]+(?:\\.[\\w-]+|\\[\\d{1,9}])*)[\\s!<>=]");
@@ -120,19 +122,19 @@ final class Rows {
     private List<String> suggest(RecordView record) {
         List<String> fields = new ArrayList<>();
         FILTERED_FIELD.matcher(where).results().forEach(field -> fields.add(field.group(1)));
-        try (JsonParser parser =
-                JSON.createParser(record.buffer().array(), record.valuePosition(), record.valueBytes())) {
+        try (JsonParser parser = JSON.createParser(
+                ObjectReadContext.empty(), record.buffer().array(), record.valuePosition(), record.valueBytes())) {
             parser.nextToken();
-            for (String name = parser.nextFieldName();
+            for (String name = parser.nextName();
                     name != null && fields.size() < 2 * SUGGESTED_COLUMNS;
-                    name = parser.nextFieldName()) {
+                    name = parser.nextName()) {
                 if (parser.nextToken().isScalarValue()
                         && PLAIN_NAME.matcher(name).matches()) {
                     fields.add(name);
                 }
                 parser.skipChildren();
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             // Jackson is stricter than the filter. Without columns, the table shows whole values.
             return List.of();
         }

@@ -1,6 +1,5 @@
 package io.splashdam.console.schemas;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.SchemaRegistryFactory;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -14,6 +13,7 @@ import java.util.NoSuchElementException;
 import java.util.ServiceLoader;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Connects to the registry with all permissions. The lock guards the first use, and is not held during requests. */
 public final class Schemas implements AutoCloseable {

@@ -1,6 +1,5 @@
 package io.splashdam.console.schemas;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.console.http.Call;
 import io.splashdam.console.http.Listing;
@@ -12,6 +11,7 @@ import io.splashdam.schemas.client.SchemaVersion;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Serves the subjects that the ACLs of the broker let a user read, also those of another registry. Thread-safe. */
 public record SchemasApi(Schemas schemas) {
@@ -29,7 +29,7 @@ public record SchemasApi(Schemas schemas) {
         String topic = call.text("topic");
         Stream<Row> subjects = schemas.find("/subjects")
                 .valueStream()
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .filter(call.user()::allowsSubject)
                 .sorted()
                 .map(name -> new Row(name, Permissions.topicOfSubject(name)))
@@ -47,13 +47,13 @@ public record SchemasApi(Schemas schemas) {
         String versions = "/subjects" + segment + "/versions";
         JsonNode found = schemas.find(versions + (number == 0 ? "/latest" : "/" + number + "?deleted=true"));
         // Another registry may know the subject by several names.
-        if (!found.path("subject").asText().equals(subject)) {
+        if (!found.path("subject").asString("").equals(subject)) {
             throw Refusal.notFound(
                     "The subject " + subject + " has no version" + (number == 0 ? "." : " " + number + "."));
         }
         JsonNode config = schemas.find("/config" + segment + "?defaultToGlobal=true");
         return new Details(
-                schemas.find(versions), config.path("compatibilityLevel").asText(), SchemaVersion.of(found));
+                schemas.find(versions), config.path("compatibilityLevel").asString(""), SchemaVersion.of(found));
     }
 
     /** An id can have many subjects, so the one of the parameter {@code subject} is preferred. */
@@ -61,8 +61,9 @@ public record SchemasApi(Schemas schemas) {
         String id = call.path("id").matches("\\d{1,10}") ? call.path("id") : "0";
         return schemas.find("/schemas/ids/" + id + "/versions?deleted=true")
                 .valueStream()
-                .filter(each -> call.user().allowsSubject(each.path("subject").asText()))
-                .reduce((first, other) -> other.path("subject").asText().equals(call.text("subject")) ? other : first)
+                .filter(each -> call.user().allowsSubject(each.path("subject").asString("")))
+                .reduce((first, other) ->
+                        other.path("subject").asString("").equals(call.text("subject")) ? other : first)
                 .orElseThrow(() -> Refusal.notFound("No subject that you may read has this id."));
     }
 }

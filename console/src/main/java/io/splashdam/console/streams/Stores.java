@@ -1,6 +1,5 @@
 package io.splashdam.console.streams;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.console.ApplicationPages;
 import io.splashdam.broker.console.Page;
@@ -21,6 +20,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the stores of an application that is embedded in a node, through its own pages. Thread-safe. */
 public final class Stores {
@@ -129,19 +129,19 @@ public final class Stores {
         }
         JsonNode json = Json.read(page.body(), JsonNode.class);
         if (page.status() != Page.OK) {
-            throw new Refusal(page.status(), json.path("error").asText() + ".");
+            throw new Refusal(page.status(), json.path("error").asString("") + ".");
         }
         return new Rows(
                 (json.has("rows") ? json.get("rows").valueStream() : Stream.of(json))
                         .map(Stores::row)
                         .toList(),
-                json.path("next").asText());
+                json.path("next").asString(""));
     }
 
     private static Map<String, String> row(JsonNode row) {
         Map<String, String> fields = new LinkedHashMap<>();
         row.forEachEntry((name, value) -> {
-            String text = value.isTextual() ? value.asText() : value.toString();
+            String text = value.isString() ? value.asString() : value.toString();
             fields.put(name, text.length() > MAX_VALUE_CHARS ? text.substring(0, MAX_VALUE_CHARS) + "…" : text);
         });
         return fields;

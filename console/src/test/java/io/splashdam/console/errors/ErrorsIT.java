@@ -3,7 +3,6 @@ package io.splashdam.console.errors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.NodeBuilder;
 import io.splashdam.broker.Splashdam;
@@ -46,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class ErrorsIT {
     private static final String REPLAY = "errors/dead/replay";
@@ -396,7 +396,7 @@ class ErrorsIT {
             fail("k");
         }
         select(api, 11);
-        assertThat(api.get("errors").json().at("/topics/0/groups").findValuesAsText("count"))
+        assertThat(api.get("errors").json().at("/topics/0/groups").findValuesAsString("count"))
                 .containsExactly("10", "1");
     }
 
@@ -503,7 +503,7 @@ class ErrorsIT {
             }
             assertThat(other.post("topics/orders/search", Map.of("partitions", List.of(1), "where", "key = k3"))
                             .json()
-                            .findValuesAsText("transaction"))
+                            .findValuesAsString("transaction"))
                     .containsExactly("COMMITTED", "NONE");
 
             node.close();

@@ -3,7 +3,6 @@ package io.splashdam.console.errors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.connect.http.HttpSink;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Replays the dead letters that a sink and Apache's Kafka Streams have written. */
 class OtherWritersIT {
@@ -150,7 +150,7 @@ class OtherWritersIT {
         assertThat(api.get("errors")
                         .json()
                         .at("/topics/0/groups/0/cause/message")
-                        .asText())
+                        .asString())
                 .contains(error);
         api.post("errors/dead/replay", selection).json();
         assertThat(Records.read(node, "orders", 0)).containsExactly("k={}[trace]", "k={}[trace]");

@@ -3,7 +3,6 @@ package io.splashdam.console.groups;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 @Timeout(180)
 class GroupsIT {
@@ -115,10 +115,10 @@ class GroupsIT {
 
             await().untilAsserted(() -> {
                 JsonNode details = api.get("groups/workers").json();
-                assertThat(details.at("/group/type").asText()).isEqualTo("share");
+                assertThat(details.at("/group/type").asString()).isEqualTo("share");
                 assertThat(details.at("/group/lag").asLong()).isBetween(1L, 2L);
                 assertThat(details.at("/partitions/rows/0/members").asInt()).isEqualTo(1);
-                assertThat(details.at("/members/0/clientId").asText()).isEqualTo("clerk");
+                assertThat(details.at("/members/0/clientId").asString()).isEqualTo("clerk");
             });
             try (Browser browser = Browser.open(api.console(), "")) {
                 browser.click("Groups")
@@ -137,8 +137,8 @@ class GroupsIT {
 
         await().untilAsserted(() -> {
             JsonNode rows = api.get("groups?sort=-lag").json().get("rows");
-            assertThat(rows.findValuesAsText("id")).containsExactly("reports", "billing");
-            assertThat(rows.findValuesAsText("lag")).containsExactly("3", "0");
+            assertThat(rows.findValuesAsString("id")).containsExactly("reports", "billing");
+            assertThat(rows.findValuesAsString("lag")).containsExactly("3", "0");
             assertThat(rows.at("/0/lagMs").asLong()).isBetween(90 * MINUTE_MS, 100 * MINUTE_MS);
             assertThat(rows.at("/1/lagMs").asLong()).isZero();
         });
@@ -228,7 +228,7 @@ class GroupsIT {
             assertThat(api.get("groups/billing")
                             .json()
                             .at("/partitions/rows/0/clientId")
-                            .asText())
+                            .asString())
                     .isEqualTo("clerk");
             assertThat(api.post("groups/billing/reset", moves(4, 0)).error(409)).contains("stop its consumers");
         }
@@ -275,7 +275,7 @@ class GroupsIT {
     void showsTheOffsetsThatWereDeletedBeforeTheyWereRead() {
         commit("late", 0);
         Broker.of(splashdam).client().deleteRecordsBefore("orders", 0, 3).join();
-        assertThat(api.get("groups").json().findValuesAsText("deleted")).containsExactly("0", "3");
+        assertThat(api.get("groups").json().findValuesAsString("deleted")).containsExactly("0", "3");
     }
 
     @Test

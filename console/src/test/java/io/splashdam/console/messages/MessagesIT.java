@@ -3,7 +3,6 @@ package io.splashdam.console.messages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -28,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class MessagesIT {
     private static final String SEARCH = "topics/orders/search";
@@ -202,11 +202,11 @@ class MessagesIT {
             Records.append(node, "orders", 0, "k", "v");
 
             JsonNode found = api.post(SEARCH, "{\"partitions\":[0]}").json();
-            assertThat(found.findValuesAsText("transaction")).containsExactly("NONE", "COMMITTED");
+            assertThat(found.findValuesAsString("transaction")).containsExactly("NONE", "COMMITTED");
             assertThat(found.at("/progress/uncommitted").asInt()).isEqualTo(3);
             assertThat(api.post(SEARCH, "{\"partitions\":[0],\"uncommitted\":true}")
                             .json()
-                            .findValuesAsText("transaction"))
+                            .findValuesAsString("transaction"))
                     .containsExactly("NONE", "OPEN", "ABORTED", "COMMITTED", "ABORTED");
         }
     }

@@ -3,7 +3,6 @@ package io.splashdam.console.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.access.SecurityFixtures;
 import io.splashdam.broker.cluster.ClusterImage;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class NodesIT {
     private static final String START = "reassignment/start";
@@ -123,7 +123,7 @@ class NodesIT {
             producer.send(new ProducerRecord<>("orders", "a")).get();
             awaitOnAllNodes(image -> {
                 Api api = cluster.api(image.nodeId(), "root");
-                assertThat(api.get("nodes").json().findValuesAsText("state"))
+                assertThat(api.get("nodes").json().findValuesAsString("state"))
                         .containsExactly("Running", "Running", "Running");
                 assertThat(api.get("groups").body()).contains("billing");
                 assertThat(api.get("transactions").body()).contains("import", "billing");
@@ -186,7 +186,7 @@ class NodesIT {
         ann.post("errors/dead/replay", selection).error(403);
         assertAudited(root, "errors/dead/replay", selection, "dead_letters.replayed topic=dead to=input count=1");
         assertAudited(root, "errors/dead/dismiss", selection, "dead_letters.dismissed topic=dead count=1");
-        assertThat(ann.post("topics/input/search", "{}").json().findValuesAsText("transaction"))
+        assertThat(ann.post("topics/input/search", "{}").json().findValuesAsString("transaction"))
                 .containsExactly("COMMITTED", "NONE");
     }
 

@@ -35,9 +35,9 @@ class SchemasOfAnotherNodeIT {
                     .untilAsserted(() -> assertThat(root.get("topics/names/message?offset=0")
                                     .json()
                                     .at("/message/value/text")
-                                    .asText())
+                                    .asString())
                             .isEqualTo("\"ada\""));
-            assertThat(root.get("schemas").json().findValuesAsText("name")).containsExactly("names-value");
+            assertThat(root.get("schemas").json().findValuesAsString("name")).containsExactly("names-value");
             assertThat(cluster.api(2, "ann").get("schemas").json().get("rows")).isEmpty();
         }
     }

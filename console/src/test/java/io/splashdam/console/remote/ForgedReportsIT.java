@@ -54,7 +54,7 @@ class ForgedReportsIT {
     void aConnectorNeitherHidesAnotherNorClaimsItsGroup() {
         push("root", List.of(), List.of(sink("shop-eu", "archive", "")));
         push("eve", List.of(), List.of(sink("shop", "eu-archive", ""), sink("eve", "out", "billing")));
-        assertThat(root.get("connectors").json().findValuesAsText("pipeline"))
+        assertThat(root.get("connectors").json().findValuesAsString("pipeline"))
                 .containsExactlyInAnyOrder("shop", "shop-eu");
     }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 @Timeout(180)
 class SchemasIT {
@@ -110,7 +110,7 @@ class SchemasIT {
             if (offset < 2) {
                 assertThat(response.error(409)).contains("orders-value");
             } else {
-                assertThat(response.json().get("topic").asText()).isEqualTo("orders");
+                assertThat(response.json().get("topic").asString()).isEqualTo("orders");
             }
         }
     }
@@ -130,7 +130,7 @@ class SchemasIT {
         return search(topic, where)
                 .get("messages")
                 .valueStream()
-                .map(each -> each.at("/" + part + "/text").asText())
+                .map(each -> each.at("/" + part + "/text").asString())
                 .toList();
     }
 
@@ -159,7 +159,7 @@ class SchemasIT {
         assertThat(api.get("topics/orders/message?offset=0&valueFormat=hex")
                         .json()
                         .at("/message/value/text")
-                        .asText())
+                        .asString())
                 .isEqualTo(HexFormat.of().formatHex(riga));
     }
 
@@ -203,13 +203,13 @@ class SchemasIT {
         assertThat(texts("orders", "ab", "value")).containsExactly("\"ab\"");
         assertThat(texts("changelog", "ab", "value")).containsExactly("\"ab\"", "\"abc\"");
         JsonNode number = search("counts", "value = " + 0x0104_6162L).at("/messages/0");
-        assertThat(number.findValuesAsText("format")).containsExactly("hex", "long");
-        assertThat(number.findValuesAsText("schema")).containsExactly("0", "0");
+        assertThat(number.findValuesAsString("format")).containsExactly("hex", "long");
+        assertThat(number.findValuesAsString("schema")).containsExactly("0", "0");
         for (String hint : List.of("valueFormat=json", "origin=orders")) {
             assertThat(api.get("topics/counts/message?offset=0&" + hint)
                             .json()
                             .at("/message/value/text")
-                            .asText())
+                            .asString())
                     .isEqualTo("\"ab\"");
         }
     }
@@ -224,14 +224,14 @@ class SchemasIT {
 
         JsonNode found = search("orders", "not nothing").get("messages");
 
-        assertThat(found.at("/2/value/problem").asText()).contains("99 not found");
-        assertThat(found.at("/2/value/text").asText()).isEqualTo("000000006374657874");
-        assertThat(found.at("/1/value/problem").asText()).contains("too much JSON");
-        assertThat(found.at("/0/value/text").asText()).startsWith("[null,").hasSize(200);
+        assertThat(found.at("/2/value/problem").asString()).contains("99 not found");
+        assertThat(found.at("/2/value/text").asString()).isEqualTo("000000006374657874");
+        assertThat(found.at("/1/value/problem").asString()).contains("too much JSON");
+        assertThat(found.at("/0/value/text").asString()).startsWith("[null,").hasSize(200);
         assertThat(api.get("topics/orders/message?offset=2")
                         .json()
                         .at("/message/value/text")
-                        .asText())
+                        .asString())
                 .hasSize(256 << 10);
     }
 
@@ -255,7 +255,7 @@ class SchemasIT {
         assertThat(api.get("topics/orders/message?offset=10")
                         .json()
                         .at("/message/value/problem")
-                        .asText())
+                        .asString())
                 .contains("does not respond");
         api.get("schemas").error(503);
     }
@@ -287,8 +287,8 @@ class SchemasIT {
         register("common/names", SchemaType.AVRO, "\"string\"");
 
         assertThat(texts("orders", "250", "value")).containsExactly(RIGA);
-        assertThat(api.get("schemas").json().findValuesAsText("name")).containsExactly("common/names", "orders-key");
-        assertThat(api.get("schemas?topic=orders").json().findValuesAsText("name"))
+        assertThat(api.get("schemas").json().findValuesAsString("name")).containsExactly("common/names", "orders-key");
+        assertThat(api.get("schemas?topic=orders").json().findValuesAsString("name"))
                 .containsExactly("orders-key");
         api.get("schemas/common%2Fnames").json();
         api.get("schemas/secret-value").error(403);
@@ -298,7 +298,7 @@ class SchemasIT {
         assertThat(api.get("schema-ids/2?subject=orders-key")
                         .json()
                         .get("subject")
-                        .asText())
+                        .asString())
                 .isEqualTo("orders-key");
     }
 

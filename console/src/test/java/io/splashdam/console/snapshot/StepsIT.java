@@ -2,7 +2,6 @@ package io.splashdam.console.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.console.Api;
 import io.splashdam.streams.KafkaStreams;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Combines the nodes that the real DSL reports. */
 class StepsIT {
@@ -156,7 +156,7 @@ class StepsIT {
             Map<JsonNode, String> names = topology.get("cards")
                     .valueStream()
                     .collect(Collectors.toMap(
-                            card -> card.get("id"), card -> card.get("name").asText()));
+                            card -> card.get("id"), card -> card.get("name").asString()));
             assertThat(topology.findValues("at")).doesNotHaveDuplicates();
             return topology.get("links")
                     .valueStream()

@@ -3,7 +3,6 @@ package io.splashdam.console.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
@@ -22,6 +21,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Orders wait for their payments, and one of them has been processed although it was late. */
 @Timeout(120)
@@ -52,7 +52,7 @@ class DeadlinesIT {
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 JsonNode cards = api.get("streams/shop").json().path("topology").path("cards");
                 assertThat(cards)
-                        .filteredOn(card -> card.path("method").asText().equals("notFollowedBy"))
+                        .filteredOn(card -> card.path("method").asString().equals("notFollowedBy"))
                         .singleElement()
                         .satisfies(card -> {
                             assertThat(card.path("waiting").asLong()).isEqualTo(2);

@@ -143,7 +143,7 @@ class LiveTopologyIT {
             while (records < 200L * Soak.size(3_600)) {
                 records += shipping.poll(Duration.ofSeconds(1)).count();
                 browser.run("await page.waitForTimeout(1000); return page.locator('.need, .notice').allInnerTexts()")
-                        .forEach(text -> alarms.add(text.asText()));
+                        .forEach(text -> alarms.add(text.asString()));
             }
             browser.see("shipping", ".river");
             assertThat(alarms).isEmpty();

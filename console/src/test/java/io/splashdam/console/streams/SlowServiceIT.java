@@ -3,7 +3,6 @@ package io.splashdam.console.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
@@ -28,6 +27,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A service fails once, and then never answers. The console and the metrics show its operator as the cause of the lag. */
 @Timeout(120)
@@ -54,8 +54,8 @@ class SlowServiceIT {
                 app.start();
                 await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
                     JsonNode shop = new Api(console).get("streams/shop").json();
-                    assertThat(shop.at("/step/name").asText()).isEqualTo("lookup");
-                    assertThat(shop.at("/application/finding/text").asText())
+                    assertThat(shop.at("/step/name").asString()).isEqualTo("lookup");
+                    assertThat(shop.at("/application/finding/text").asString())
                             .contains("2 of at most 2", "orders-0-0-", "attempt 2", "Waiting for calls: 2 records");
                 });
                 String labels = "{application=\"shop\",operator=\"lookup\"} ";

@@ -3,7 +3,6 @@ package io.splashdam.console.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.access.SecurityFixtures;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Counts the orders of each customer by hour and by session, without those for water, and notices quiet customers. */
 @Timeout(120)
@@ -76,13 +76,13 @@ class StepRecordsIT {
         Api api = start(Map.of());
         awaitApplication(api);
         List<String> cards =
-                api.get("streams/shop").json().at("/topology/cards").findValuesAsText("id");
+                api.get("streams/shop").json().at("/topology/cards").findValuesAsString("id");
 
         assertThat(cards).hasSizeGreaterThan(3).allSatisfy(card -> {
             JsonNode seen = api.get("streams/shop/records?step=" + card).json();
             assertThat(seen.get("isAvailable").asBoolean()).isTrue();
-            assertThat(seen.get("steps").findValuesAsText("node"))
-                    .contains(seen.get("node").asText());
+            assertThat(seen.get("steps").findValuesAsString("node"))
+                    .contains(seen.get("node").asString());
         });
         assertThat(api.get("streams/shop/records?step=none").error(404)).contains("no such step");
     }
@@ -130,7 +130,7 @@ class StepRecordsIT {
                     assertThat(response.json().get("rows"))
                             .as(route)
                             .hasSize(2)
-                            .allSatisfy(row -> assertThat(row.get("key").asText())
+                            .allSatisfy(row -> assertThat(row.get("key").asString())
                                     .contains("ann")
                                     .doesNotContain("anna"));
                 });

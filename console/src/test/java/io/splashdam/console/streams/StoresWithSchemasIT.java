@@ -3,7 +3,6 @@ package io.splashdam.console.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.StringValue;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
@@ -32,6 +31,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Timeout(180)
 class StoresWithSchemasIT {
@@ -81,21 +81,21 @@ class StoresWithSchemasIT {
             app.start();
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
 
-            assertThat(page("windows").at("/rows/0").valueStream().map(JsonNode::asText))
+            assertThat(page("windows").at("/rows/0").valueStream().map(JsonNode::asString))
                     .containsExactly("{\"name\":\"Riga\"}", "0", "86400000", "{\"value\":\"tea\"}");
-            assertThat(page("latest").at("/rows/0/key").asText())
+            assertThat(page("latest").at("/rows/0/key").asString())
                     .isEqualTo("{\"key\":{\"name\":\"Riga\"},\"start\":0}");
             JsonNode first = page("large");
-            List<String> keys = new ArrayList<>(first.findValuesAsText("key"));
+            List<String> keys = new ArrayList<>(first.findValuesAsString("key"));
             assertThat(keys).hasSize(3);
-            keys.addAll(page("large?next=" + first.get("next").asText()).findValuesAsText("key"));
+            keys.addAll(page("large?next=" + first.get("next").asString()).findValuesAsString("key"));
             assertThat(keys).containsExactly("a", "b", "c", "d", "e");
 
             Broker.of(node).schemaRegistry().close();
             assertThat(api.get("streams/shop/stores/unread")
                             .json()
                             .at("/rows/0/value")
-                            .asText())
+                            .asString())
                     .contains("does not respond", "\"hex\":\"00000000");
         }
     }

@@ -3,7 +3,6 @@ package io.splashdam.console.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Two instances are connected over TCP. The instance with task 0_1 is paused, so the window of the other one waits. */
 @Timeout(120)
@@ -81,18 +81,18 @@ class WaitingTaskIT {
         String input = "shop-cities-repartition-" + partition + " from " + WRITER;
 
         soon(() -> assertThat(metrics()).contains("splashdam_task_waiting_seconds{application=\"shop\"," + labels));
-        soon(() -> assertThat(finding().path("kind").asText()).isEqualTo("task.waiting"));
+        soon(() -> assertThat(finding().path("kind").asString()).isEqualTo("task.waiting"));
 
-        soon(() -> assertThat(finding().path("text").asText())
+        soon(() -> assertThat(finding().path("text").asString())
                 .contains(" has waited ", "from " + WRITER, "First cause: application shop on ", " is paused."));
-        soon(() -> assertThat(api.get("streams/shop/tasks").json().findValuesAsText("waitingFor"))
+        soon(() -> assertThat(api.get("streams/shop/tasks").json().findValuesAsString("waitingFor"))
                 .contains(input));
     }
 
     @Test
     void aBrowserShowsTheWriter() {
         try (Browser browser = Browser.open(console, "streams/shop")) {
-            soon(() -> assertThat(finding().path("kind").asText()).isEqualTo("task.waiting"));
+            soon(() -> assertThat(finding().path("kind").asString()).isEqualTo("task.waiting"));
             browser.see(WRITER, ".notice");
             browser.click("Tasks").see(WRITER, "td").checkAccessibility();
         }

@@ -96,7 +96,7 @@ class TopicsIT {
             Map<String, String> edit = Map.of("name", "retention.ms", "value", "-1");
 
             assertThat(names(ann, "topics?internal=true")).containsExactly("orders");
-            assertThat(ann.get("topics/orders/groups").json().findValuesAsText("id"))
+            assertThat(ann.get("topics/orders/groups").json().findValuesAsString("id"))
                     .containsExactly("own");
             for (String path : List.of("secret", "none", "secret/partitions", "secret/groups", "orders/settings")) {
                 ann.get("topics/" + path).error(403);
@@ -112,7 +112,7 @@ class TopicsIT {
     }
 
     private static List<String> names(Api api, String path) {
-        return api.get(path).json().findValuesAsText("name");
+        return api.get(path).json().findValuesAsString("name");
     }
 
     private static Map<String, String> settingsOf(Splashdam splashdam) {

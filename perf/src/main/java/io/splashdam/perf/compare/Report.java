@@ -1,14 +1,15 @@
 package io.splashdam.perf.compare;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.splashdam.shell.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Holds everything that is known about a comparison. It is saved as JSON with these names in snake_case, and all other
@@ -62,17 +63,17 @@ public record Report(
 
     /** Reads a report that {@code --json} has saved. */
     public static Report read(Path file) {
-        var mapper = JsonMapper.builder()
+        var mapper = JsonMapper.builderWithJackson2Defaults()
                 .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
                 .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
                 .build();
         try {
             var tree = mapper.readTree(Files.readString(file));
-            if (tree.path("format").asInt() != FORMAT) {
+            if (tree.path("format").asInt(0) != FORMAT) {
                 throw new IOException("it is not a report of format " + FORMAT);
             }
             return mapper.treeToValue(tree, Report.class);
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw CommandFailure.unreadable(file, e, "--from expects a file that --json has written");
         }
     }

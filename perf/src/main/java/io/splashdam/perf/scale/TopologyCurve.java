@@ -1,6 +1,5 @@
 package io.splashdam.perf.scale;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.perf.cluster.JavaProgram;
 import io.splashdam.perf.cluster.Workspace;
 import io.splashdam.perf.load.LoadFailure;
@@ -10,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Measures the points of a curve with {@link CurveProgram}. The state grows within one process. Each depth gets a
@@ -17,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class TopologyCurve {
     static final int HEAP_MB = 512;
-    static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
     private TopologyCurve() {}
 

@@ -2,8 +2,6 @@ package io.splashdam.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
 import io.splashdam.schemas.format.SchemaType;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the arguments of a request. Each method throws a {@link Refusal} that names an invalid argument.
@@ -128,21 +128,21 @@ record Call(Request request, List<String> pattern, Access access) {
         if (!(body.get(field) instanceof ObjectNode object)) {
             throw new Refusal(Refusal.INVALID_SCHEMA, "The field " + field + " is not an object.");
         }
-        object.removeIf(part -> part.isNull() || (part.isContainerNode() && part.isEmpty()));
+        object.removeIf(part -> part.isNull() || (part.isContainer() && part.isEmpty()));
         return object.isEmpty() ? "" : Json.sorted(object);
     }
 
     /** Returns the settings that the body of a request for {@code /config} changes. */
     Settings config() {
         JsonNode body = Json.object(request.body());
-        body.fieldNames().forEachRemaining(field -> {
+        body.propertyNames().forEach(field -> {
             if (!field.equals("compatibility") && !field.equals("normalize")) {
                 refuseIfUsed(body, field, Refusal.INVALID_CONFIG);
             }
         });
         var given = new Settings(
                 constant(body, "compatibility", Settings.Compatibility.class, Refusal.INVALID_CONFIG),
-                body.hasNonNull("normalize") ? body.get("normalize").asBoolean() : null,
+                body.hasNonNull("normalize") ? body.get("normalize").asBoolean(false) : null,
                 null);
         if (given.equals(Settings.NONE)) {
             throw new Refusal(Refusal.INVALID_CONFIG, "The field compatibility is missing.");
@@ -166,16 +166,16 @@ record Call(Request request, List<String> pattern, Access access) {
 
     /** Some clients send all fields that they know, with empty values. */
     private static boolean isUsed(JsonNode value) {
-        return value.isContainerNode()
+        return value.isContainer()
                 ? value.valueStream().anyMatch(Call::isUsed)
-                : value.asBoolean(!value.asText("").isEmpty());
+                : value.asBoolean(!value.asString("").isEmpty());
     }
 
     private static String text(JsonNode object, String field) {
-        if (!object.path(field).isTextual()) {
+        if (!object.path(field).isString()) {
             throw new Refusal(Refusal.INVALID_SCHEMA, "The field " + field + " is missing or is not a string.");
         }
-        return object.get(field).textValue();
+        return object.get(field).stringValue();
     }
 
     /** Returns 0 if the field is missing. */
@@ -183,11 +183,11 @@ record Call(Request request, List<String> pattern, Access access) {
         if (object.hasNonNull(field) && !object.get(field).isInt()) {
             throw new Refusal(Page.BAD_REQUEST, "The field " + field + " is not a whole number of 32 bits.");
         }
-        return object.path(field).intValue();
+        return object.path(field).intValue(0);
     }
 
     private static <E extends Enum<E>> @Nullable E constant(JsonNode object, String field, Class<E> type, int code) {
-        String text = object.path(field).asText("");
+        String text = object.path(field).asString("");
         for (E constant : type.getEnumConstants()) {
             if (constant.name().equalsIgnoreCase(text)) {
                 return constant;

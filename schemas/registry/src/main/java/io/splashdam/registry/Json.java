@@ -1,20 +1,18 @@
 package io.splashdam.registry;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.splashdam.broker.console.Page;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and writes requests, responses and the records of the log. Fields that are null are left out. Thread-safe. */
 final class Json {
@@ -23,12 +21,13 @@ final class Json {
 
     private static final int MAX_RESPONSE_CHARS = 4 << 20;
 
-    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builderWithJackson2Defaults()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxTokenCount(MAX_REQUEST_TOKENS)
                             .build())
                     .build())
-            .defaultPropertyInclusion(JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, null))
+            .configureForJackson2()
+            .changeDefaultPropertyInclusion(usual -> usual.withValueInclusion(JsonInclude.Include.NON_NULL))
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
@@ -44,8 +43,8 @@ final class Json {
             if (tree != null && tree.isObject()) {
                 return tree;
             }
-        } catch (IOException e) {
-            problem = ": " + (e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage());
+        } catch (JacksonException e) {
+            problem = ": " + e.getOriginalMessage();
         }
         throw new Refusal(Page.BAD_REQUEST, "The body of the request is not a JSON object" + problem + ".");
     }
@@ -64,7 +63,7 @@ final class Json {
         try {
             MAPPER.writeValue(text, response);
             return text.toString();
-        } catch (IOException | IllegalStateException e) {
+        } catch (JacksonException | IllegalStateException e) {
             throw new Refusal(
                     Page.BAD_REQUEST,
                     "The response would have more than " + MAX_RESPONSE_CHARS + " characters; add offset and limit.");
@@ -72,26 +71,18 @@ final class Json {
     }
 
     static String sorted(JsonNode tree) {
-        try {
-            return MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED).writeValueAsString(tree);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED).writeValueAsString(tree);
     }
 
     static byte[] bytes(Change.Entry entry) {
-        try {
-            return MAPPER.writeValueAsBytes(entry);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.writeValueAsBytes(entry);
     }
 
     /** Returns null if the value has a field or a constant that this version does not know. */
     static Change.@Nullable Entry entry(byte[] value) {
         try {
             return MAPPER.readValue(value, Change.Entry.class);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             return null;
         }
     }

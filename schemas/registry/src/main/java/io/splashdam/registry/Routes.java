@@ -3,7 +3,6 @@ package io.splashdam.registry;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.access.Permissions;
 import io.splashdam.broker.console.Page;
 import io.splashdam.broker.console.Request;
@@ -23,6 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Implements the paths of Confluent's REST API. A handler returns a value for JSON, or a text that is sent as it is. Thread-safe.
@@ -242,7 +242,7 @@ final class Routes {
                                     Objects.toString(version.schema().metadata(), "{}")))
                             .path("properties");
                     return keys.stream()
-                            .map(key -> properties.path(key).textValue())
+                            .map(key -> properties.path(key).stringValue(null))
                             .toList()
                             .equals(values);
                 })

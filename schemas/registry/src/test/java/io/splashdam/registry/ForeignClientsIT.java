@@ -2,7 +2,6 @@ package io.splashdam.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Programs;
 import io.splashdam.junit.SplashdamExtension;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs other people's clients. With {@code write}, a program reads lines with a topic {@code CLIENT-FORMAT-KIND}, and adds the
@@ -113,9 +113,9 @@ class ForeignClientsIT {
         assertThat(result.path("numTotalTests").intValue()).as(jest.err).isEqualTo(8);
         return result.at("/testResults/0/assertionResults")
                 .valueStream()
-                .filter(test -> !test.get("status").textValue().equals("passed"))
+                .filter(test -> !test.get("status").stringValue(null).equals("passed"))
                 .collect(Collectors.toMap(
-                        test -> test.get("title").textValue(),
+                        test -> test.get("title").stringValue(null),
                         test -> test.get("failureMessages").toString()));
     }
 

@@ -2,11 +2,7 @@ package io.splashdam.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,6 +10,9 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Sends requests to a registry. In JSON, a single quote stands for a double quote. */
 record Rest(HttpClient http, String url, List<String> headers) {
@@ -41,7 +40,7 @@ record Rest(HttpClient http, String url, List<String> headers) {
                     .as(response.body())
                     .isEqualTo(code);
             assertThat(String.valueOf(code)).startsWith(String.valueOf(response.statusCode()));
-            assertThat(tree(response.body()).get("message").textValue())
+            assertThat(tree(response.body()).get("message").stringValue(null))
                     .isNotBlank()
                     .hasLineCount(1);
             Stream.of(words).forEach(word -> assertThat(response.body()).contains(word));
@@ -73,11 +72,7 @@ record Rest(HttpClient http, String url, List<String> headers) {
     }
 
     static JsonNode tree(String json) {
-        try {
-            return MAPPER.readTree(json);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.readTree(json);
     }
 
     Answer register(String subject, String schema) {

@@ -4,7 +4,6 @@ import static io.splashdam.registry.Rest.avro;
 import static io.splashdam.registry.Rest.body;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The routes and their rules, with the examples of Confluent's documentation of its REST API in mind. */
 @Timeout(120)
@@ -264,9 +264,10 @@ class RestApiIT {
         rest.register("s", order, withImport).is("{'id':2}");
 
         JsonNode serialized = rest.get("/schemas/ids/2?format=serialized").json();
-        assertThat(serialized.get("schemaType").textValue()).isEqualTo("PROTOBUF");
-        assertThat(serialized.get("schema").textValue()).isBase64();
-        rest.register("s", serialized.get("schema").textValue(), withImport).is("{'id':2}");
+        assertThat(serialized.get("schemaType").stringValue(null)).isEqualTo("PROTOBUF");
+        assertThat(serialized.get("schema").stringValue(null)).isBase64();
+        rest.register("s", serialized.get("schema").stringValue(null), withImport)
+                .is("{'id':2}");
         assertThat(rest.get("/schemas/ids/2/schema").response().body()).contains("message Order");
         rest.register("s", order.replace("Money total", "int32 total"), withImport)
                 .isRefused(409, "total");
@@ -323,7 +324,7 @@ class RestApiIT {
         assertThat(rest.get("/schemas/ids/4")
                         .json()
                         .at("/ruleSet/domainRules/0/name")
-                        .asText())
+                        .asString())
                 .isEqualTo("r");
     }
 

@@ -1,6 +1,5 @@
 package io.splashdam.streams.http;
 
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.splashdam.broker.console.Page;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.StorePage;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Rows of a store, converted for JSON.

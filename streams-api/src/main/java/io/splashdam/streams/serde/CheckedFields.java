@@ -2,24 +2,6 @@ package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.deser.BeanDeserializer;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerBase;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
-import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
-import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.util.NameTransformer;
-import com.fasterxml.jackson.databind.util.TokenBuffer;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +10,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.sym.PropertyNameMatcher;
+import tools.jackson.core.util.JsonParserDelegate;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.bean.BeanDeserializer;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.util.NameTransformer;
+import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * Matches the fields of a JSON object with those of its class (docs/internals/design/serialization.md). An unknown
@@ -66,44 +67,44 @@ final class CheckedFields extends DelegatingDeserializer {
             Map<SettableBeanProperty, AnnotatedMember> optionals,
             @Nullable RecordReader shortcut) {}
 
-    private CheckedFields(JsonDeserializer<?> plain, BeanDescription bean, boolean isOriginal) {
+    private CheckedFields(ValueDeserializer<?> plain, BeanDescription bean, boolean isOriginal) {
         super(plain);
         this.isOriginal = isOriginal;
         this.bean = bean;
     }
 
     /** Adds the check to all classes that are read field by field, and {@link ExactScalars} to booleans and numbers. */
-    static final class Modifier extends BeanDeserializerModifier {
+    static final class Modifier extends ValueDeserializerModifier {
         @Override
-        public JsonDeserializer<?> modifyDeserializer(
-                DeserializationConfig config, BeanDescription bean, JsonDeserializer<?> plain) {
+        public ValueDeserializer<?> modifyDeserializer(
+                DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> plain) {
             boolean hasFields = plain instanceof BeanDeserializerBase base
                     && !base.getValueInstantiator().canCreateUsingDelegate();
-            return hasFields ? new CheckedFields(plain, bean, true) : ExactScalars.extend(plain);
+            return hasFields ? new CheckedFields(plain, bean.get(), true) : ExactScalars.extend(plain);
         }
     }
 
     @Override
-    protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+    protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
         return plain instanceof BeanDeserializerBase ? new CheckedFields(plain, bean, false) : plain;
     }
 
     /** The fields of a {@code JsonUnwrapped} object are mixed with those of its owner, so they cannot be checked. */
     @Override
     @SuppressWarnings("unchecked")
-    public JsonDeserializer<Object> unwrappingDeserializer(NameTransformer names) {
-        return (JsonDeserializer<Object>) _delegatee.unwrappingDeserializer(names);
+    public ValueDeserializer<Object> unwrappingDeserializer(DeserializationContext context, NameTransformer names) {
+        return (ValueDeserializer<Object>) _delegatee.unwrappingDeserializer(context, names);
     }
 
     @Override
-    public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+    public Object deserialize(JsonParser in, DeserializationContext context) {
         if (ColumnTexts.hasJson(in)
                 && !((BeanDeserializerBase) _delegatee).getValueInstantiator().canCreateFromString()) {
             return ColumnTexts.readJson(in, this, context);
         }
         JsonToken first = in.currentToken();
         // The object is already open if its first field has named its type.
-        if (first != JsonToken.START_OBJECT && first != JsonToken.FIELD_NAME && first != JsonToken.END_OBJECT) {
+        if (first != JsonToken.START_OBJECT && first != JsonToken.PROPERTY_NAME && first != JsonToken.END_OBJECT) {
             return super.deserialize(in, context);
         }
         Fields known = fields(context.getConfig());
@@ -114,7 +115,7 @@ final class CheckedFields extends DelegatingDeserializer {
         Object read = super.deserialize(new CheckingParser(in, known, context), context);
         for (var optional : known.optionals().entrySet()) {
             if (optional.getValue().getValue(read) == null) {
-                optional.getKey().set(read, Optional.empty());
+                optional.getKey().set(context, read, Optional.empty());
             }
         }
         return read;
@@ -174,7 +175,8 @@ final class CheckedFields extends DelegatingDeserializer {
         Map<SettableBeanProperty, AnnotatedMember> found = new HashMap<>();
         for (BeanPropertyDefinition property : bean.findProperties()) {
             // A class with a builder has another deserializer.
-            var setter = _delegatee instanceof BeanDeserializer plain ? plain.findProperty(property.getName()) : null;
+            var setter =
+                    _delegatee instanceof BeanDeserializer plain ? plain.findProperty(property.getFullName()) : null;
             AnnotatedMember getter = property.getAccessor();
             if (setter != null
                     && getter != null
@@ -211,7 +213,7 @@ final class CheckedFields extends DelegatingDeserializer {
         private int depth = 1;
         private boolean isRenamed;
 
-        CheckingParser(JsonParser in, Fields known, DeserializationContext context) throws IOException {
+        CheckingParser(JsonParser in, Fields known, DeserializationContext context) {
             super(in);
             this.known = known;
             this.context = context;
@@ -223,7 +225,7 @@ final class CheckedFields extends DelegatingDeserializer {
         }
 
         @Override
-        public @Nullable JsonToken nextToken() throws IOException {
+        public @Nullable JsonToken nextToken() {
             JsonToken token = delegate.nextToken();
             if (token != null) {
                 note(token);
@@ -232,32 +234,48 @@ final class CheckedFields extends DelegatingDeserializer {
         }
 
         @Override
-        public @Nullable JsonToken nextValue() throws IOException {
+        public @Nullable JsonToken nextValue() {
             JsonToken token = nextToken();
-            return token == JsonToken.FIELD_NAME ? nextToken() : token;
+            return token == JsonToken.PROPERTY_NAME ? nextToken() : token;
         }
 
         @Override
-        public JsonParser skipChildren() throws IOException {
+        public @Nullable String nextName() {
+            return nextToken() == JsonToken.PROPERTY_NAME ? currentName() : null;
+        }
+
+        @Override
+        public boolean nextName(SerializableString name) {
+            return name.getValue().equals(nextName());
+        }
+
+        @Override
+        public int nextNameMatch(PropertyNameMatcher matcher) {
+            nextToken();
+            return currentNameMatch(matcher);
+        }
+
+        @Override
+        public JsonParser skipChildren() {
             if (hasToken(JsonToken.START_OBJECT) || hasToken(JsonToken.START_ARRAY)) {
                 depth--;
             }
             return super.skipChildren();
         }
 
-        private void note(JsonToken token) throws IOException {
+        private void note(JsonToken token) {
             if (token.isStructStart()) {
                 depth++;
             } else if (token.isStructEnd()) {
                 if (--depth == 0) {
                     checkMissing();
                 }
-            } else if (token == JsonToken.FIELD_NAME && depth == 1) {
+            } else if (token == JsonToken.PROPERTY_NAME && depth == 1) {
                 noteField(currentName());
             }
         }
 
-        private void noteField(String name) throws IOException {
+        private void noteField(String name) {
             Integer index = known.indexes().get(name);
             if (index == null && !isRenamed && !known.similar().fitting(name).isEmpty()) {
                 isRenamed = true;
@@ -276,10 +294,10 @@ final class CheckedFields extends DelegatingDeserializer {
         }
 
         /** Continues in a copy of the rest of the object. It must be read ahead, because a later exact name wins. */
-        private void renameRest() throws IOException {
+        private void renameRest() {
             List<String> names = new ArrayList<>();
             List<TokenBuffer> values = new ArrayList<>();
-            for (; delegate.hasToken(JsonToken.FIELD_NAME); delegate.nextToken()) {
+            for (; delegate.hasToken(JsonToken.PROPERTY_NAME); delegate.nextToken()) {
                 names.add(delegate.currentName());
                 delegate.nextToken();
                 values.add(context.bufferAsCopyOfValue(delegate));
@@ -288,17 +306,17 @@ final class CheckedFields extends DelegatingDeserializer {
             TokenBuffer rest = context.bufferForInputBuffering(delegate);
             rest.writeStartObject();
             for (int i = 0; i < names.size(); i++) {
-                rest.writeFieldName(renamed.getOrDefault(names.get(i), names.get(i)));
+                rest.writeName(renamed.getOrDefault(names.get(i), names.get(i)));
                 rest.append(values.get(i));
             }
             rest.writeEndObject();
-            delegate = rest.asParser(delegate);
+            delegate = rest.asParser(context, delegate);
             delegate.nextToken();
             delegate.nextToken();
         }
 
         /** Returns the name in the class for each of the remaining names that fits a field without an exact name. */
-        private Map<String, String> match(List<String> names) throws IOException {
+        private Map<String, String> match(List<String> names) {
             Set<Integer> exact = new HashSet<>();
             names.forEach(name -> exact.add(known.indexes().getOrDefault(name, IGNORED)));
             Map<String, String> renamed = new HashMap<>();
@@ -324,7 +342,7 @@ final class CheckedFields extends DelegatingDeserializer {
             return renamed;
         }
 
-        private void checkMissing() throws IOException {
+        private void checkMissing() {
             boolean needsPrimitives = context.isEnabled(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
             for (int i = 0; i < isPresent.length; i++) {
                 Field field = known.all().get(i);
@@ -338,7 +356,7 @@ final class CheckedFields extends DelegatingDeserializer {
             }
         }
 
-        private void refuse(String reason) throws IOException {
+        private void refuse(String reason) {
             context.reportInputMismatch(CheckedFields.this, "%s", reason);
         }
     }

@@ -1,27 +1,26 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.CoercionAction;
-import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
-import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.type.ArrayType;
-import com.fasterxml.jackson.databind.type.CollectionType;
-import com.fasterxml.jackson.databind.type.LogicalType;
-import com.fasterxml.jackson.databind.type.MapType;
-import com.fasterxml.jackson.databind.util.TokenBuffer;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.type.ArrayType;
+import tools.jackson.databind.type.CollectionType;
+import tools.jackson.databind.type.LogicalType;
+import tools.jackson.databind.type.MapType;
+import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * Reads the texts that sources give for columns of tables and files (docs/internals/design/serialization.md): JSON in a
@@ -31,15 +30,17 @@ import org.jspecify.annotations.Nullable;
 // A mapper's deserializers are never serialized.
 @SuppressWarnings("serial")
 final class ColumnTexts {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactory.builderWithJackson2Defaults().build();
     private static final String HEX_PREFIX = "\\x";
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
     private ColumnTexts() {}
 
-    static void addTo(ObjectMapper mapper) {
-        mapper.registerModule(new SimpleModule("splashdam-columns").setDeserializerModifier(new Containers()));
-        mapper.coercionConfigFor(LogicalType.POJO).setCoercion(CoercionInputShape.EmptyString, CoercionAction.AsNull);
+    static void addTo(JsonMapper.Builder builder) {
+        builder.addModule(new SimpleModule("splashdam-columns").setDeserializerModifier(new Containers()));
+        builder.withCoercionConfig(
+                LogicalType.POJO, rule -> rule.setCoercion(CoercionInputShape.EmptyString, CoercionAction.AsNull));
     }
 
     /** Returns true for a key such as {@code PAID} or {@code 2027-01-02}, whose JSON would have quotes. */
@@ -52,16 +53,15 @@ final class ColumnTexts {
     }
 
     /** Returns true if the parser is at a field whose text is a JSON object or array. */
-    static boolean hasJson(JsonParser in) throws IOException {
+    static boolean hasJson(JsonParser in) {
         boolean isField =
-                in.hasToken(JsonToken.VALUE_STRING) && in.getParsingContext().inObject();
-        return isField && (in.getText().startsWith("{") || in.getText().startsWith("["));
+                in.hasToken(JsonToken.VALUE_STRING) && in.streamReadContext().inObject();
+        return isField && (in.getString().startsWith("{") || in.getString().startsWith("["));
     }
 
-    static Object readJson(JsonParser in, JsonDeserializer<?> reader, DeserializationContext context)
-            throws IOException {
-        try (JsonParser inner = JSON.createParser(in.getText())) {
-            inner.setCodec(in.getCodec());
+    static Object readJson(JsonParser in, ValueDeserializer<?> reader, DeserializationContext context) {
+        try (JsonParser inner = JSON.createParser(context, in.getString())) {
+
             inner.nextToken();
             Object value = reader.deserialize(inner, context);
             if (inner.nextToken() != null) {
@@ -71,22 +71,28 @@ final class ColumnTexts {
         }
     }
 
-    private static final class Containers extends BeanDeserializerModifier {
+    private static final class Containers extends ValueDeserializerModifier {
         @Override
-        public JsonDeserializer<?> modifyCollectionDeserializer(
-                DeserializationConfig config, CollectionType type, BeanDescription bean, JsonDeserializer<?> plain) {
+        public ValueDeserializer<?> modifyCollectionDeserializer(
+                DeserializationConfig config,
+                CollectionType type,
+                BeanDescription.Supplier bean,
+                ValueDeserializer<?> plain) {
             return new Container(plain);
         }
 
         @Override
-        public JsonDeserializer<?> modifyMapDeserializer(
-                DeserializationConfig config, MapType type, BeanDescription bean, JsonDeserializer<?> plain) {
+        public ValueDeserializer<?> modifyMapDeserializer(
+                DeserializationConfig config, MapType type, BeanDescription.Supplier bean, ValueDeserializer<?> plain) {
             return new Container(plain);
         }
 
         @Override
-        public JsonDeserializer<?> modifyArrayDeserializer(
-                DeserializationConfig config, ArrayType type, BeanDescription bean, JsonDeserializer<?> plain) {
+        public ValueDeserializer<?> modifyArrayDeserializer(
+                DeserializationConfig config,
+                ArrayType type,
+                BeanDescription.Supplier bean,
+                ValueDeserializer<?> plain) {
             if (type.hasRawClass(byte[].class)) {
                 return new Bytes(plain);
             }
@@ -96,25 +102,25 @@ final class ColumnTexts {
     }
 
     private static final class Container extends DelegatingDeserializer {
-        Container(JsonDeserializer<?> plain) {
+        Container(ValueDeserializer<?> plain) {
             super(plain);
         }
 
         @Override
-        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
             return new Container(plain);
         }
 
         @Override
-        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) {
             // An empty cell of a CSV file is null.
-            if (in.hasToken(JsonToken.VALUE_STRING) && in.getText().isEmpty()) {
+            if (in.hasToken(JsonToken.VALUE_STRING) && in.getString().isEmpty()) {
                 return null;
             }
             if (in.hasToken(JsonToken.VALUE_STRING) && _delegatee.logicalType() != LogicalType.Map) {
                 TokenBuffer array = context.bufferForInputBuffering(in);
-                if (PostgresArray.convert(in.getText(), array)) {
-                    return _delegatee.deserialize(array.asParserOnFirstToken(), context);
+                if (PostgresArray.convert(in.getString(), array)) {
+                    return _delegatee.deserialize(array.asParserOnFirstToken(context), context);
                 }
             }
             return hasJson(in) ? readJson(in, _delegatee, context) : super.deserialize(in, context);
@@ -123,24 +129,24 @@ final class ColumnTexts {
 
     /** Base64, which Jackson writes, has no backslash. */
     private static final class Bytes extends DelegatingDeserializer {
-        Bytes(JsonDeserializer<?> plain) {
+        Bytes(ValueDeserializer<?> plain) {
             super(plain);
         }
 
         @Override
-        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
             return new Bytes(plain);
         }
 
         @Override
-        public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            if (!in.hasToken(JsonToken.VALUE_STRING) || !in.getText().startsWith(HEX_PREFIX)) {
+        public Object deserialize(JsonParser in, DeserializationContext context) {
+            if (!in.hasToken(JsonToken.VALUE_STRING) || !in.getString().startsWith(HEX_PREFIX)) {
                 return super.deserialize(in, context);
             }
             try {
-                return HexFormat.of().parseHex(in.getText().substring(HEX_PREFIX.length()));
+                return HexFormat.of().parseHex(in.getString().substring(HEX_PREFIX.length()));
             } catch (IllegalArgumentException e) {
-                throw context.weirdStringException(in.getText(), byte[].class, "expected two digits for each byte");
+                throw context.weirdStringException(in.getString(), byte[].class, "expected two digits for each byte");
             }
         }
     }

@@ -1,11 +1,10 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.util.JsonParserDelegate;
 
 /** Refuses to round a number to a double, because two different keys could then become one (docs/internals/order.md#where-keys-are). */
 final class ExactDoubles extends JsonParserDelegate {
@@ -14,16 +13,16 @@ final class ExactDoubles extends JsonParserDelegate {
     }
 
     @Override
-    public Number getNumberValue() throws IOException {
+    public Number getNumberValue() {
         Number number = super.getNumberValue();
         return number instanceof Double ? getDoubleValue() : number;
     }
 
     @Override
-    public double getDoubleValue() throws IOException {
+    public double getDoubleValue() {
         double near = super.getDoubleValue();
         if (!isNaN() && !hasAllDigits(near, new BigDecimal(getText()).stripTrailingZeros())) {
-            throw new JsonParseException(
+            throw new StreamReadException(
                     this,
                     "the number " + getText() + " in a key would be rounded to " + near
                             + "; use a key class with a BigDecimal, or read the keys as strings");

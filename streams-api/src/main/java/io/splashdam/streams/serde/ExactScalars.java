@@ -1,20 +1,5 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.JsonTokenId;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.io.NumberInput;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
-import com.fasterxml.jackson.databind.deser.std.NumberDeserializers;
-import com.fasterxml.jackson.databind.exc.InvalidFormatException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -24,6 +9,20 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.JsonTokenId;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.io.NumberInput;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.jdk.NumberDeserializers;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.exc.InvalidFormatException;
+import tools.jackson.databind.exc.MismatchedInputException;
 
 /**
  * Extends Jackson's deserializers of booleans and numbers. They accept what databases and pandas export, such as {@code t},
@@ -61,7 +60,7 @@ final class ExactScalars {
     private ExactScalars() {}
 
     /** Returns the deserializer unchanged, unless it is one of Jackson's own for a boolean or a number. */
-    static JsonDeserializer<?> extend(JsonDeserializer<?> plain) {
+    static ValueDeserializer<?> extend(ValueDeserializer<?> plain) {
         if (plain.getClass().getEnclosingClass() != NumberDeserializers.class) {
             return plain;
         }
@@ -80,7 +79,7 @@ final class ExactScalars {
     }
 
     /** Returns the exception for a value. The reason follows the value in a sentence. */
-    static JsonMappingException refusal(DeserializationContext context, Class<?> type, String text, String reason) {
+    static DatabindException refusal(DeserializationContext context, Class<?> type, String text, String reason) {
         return MismatchedInputException.from(context.getParser(), type, quoted(text) + " " + reason);
     }
 
@@ -90,7 +89,7 @@ final class ExactScalars {
     }
 
     /** Returns a short message for a text in the place of a number, and Jackson's message for other failures. */
-    static String describe(JsonProcessingException failure) {
+    static String describe(JacksonException failure) {
         if (failure instanceof InvalidFormatException invalid
                 && invalid.getValue() instanceof String text
                 && invalid.getTargetType() != null
@@ -111,56 +110,62 @@ final class ExactScalars {
         return token == JsonToken.VALUE_STRING || (token != null && token.isNumeric());
     }
 
-    private static boolean isGrouped(JsonParser in) throws IOException {
+    private static boolean isGrouped(JsonParser in) {
         return in.hasToken(JsonToken.VALUE_STRING)
-                && GROUPED.matcher(in.getText().trim()).matches();
+                && GROUPED.matcher(in.getString().trim()).matches();
     }
 
-    private static void expectOneMeaning(JsonParser in, DeserializationContext context, Class<?> type)
-            throws IOException {
+    private static void expectOneMeaning(JsonParser in, DeserializationContext context, Class<?> type) {
         if (in.hasToken(JsonToken.VALUE_STRING) && context.getAttribute(UNKNOWN_LOCALE) != null && isGrouped(in)) {
             throw refusal(
                     context,
                     type,
-                    in.getText(),
+                    in.getString(),
                     "has two meanings in a file with semicolons; name its column in csv.locale.columns, with csv.locale=de"
                             + " if the point separates thousands, or csv.locale=en if it is a decimal point (in Java: withLocale)");
         }
     }
 
-    private static final class Decimals extends DelegatingDeserializer {
-        Decimals(JsonDeserializer<?> plain) {
+    private abstract static class Scalars extends DelegatingDeserializer {
+        Scalars(ValueDeserializer<?> plain) {
             super(plain);
         }
 
         @Override
-        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
+        protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
             return extend(plain);
         }
 
+        /** Jackson would pass 0 to a constructor for a missing primitive, even if it refuses null. */
         @Override
-        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        public @Nullable Object getAbsentValue(DeserializationContext context) {
+            return getNullValue(context);
+        }
+    }
+
+    private static final class Decimals extends Scalars {
+        Decimals(ValueDeserializer<?> plain) {
+            super(plain);
+        }
+
+        @Override
+        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) {
             expectOneMeaning(in, context, handledType());
             return _delegatee.deserialize(in, context);
         }
     }
 
-    private static final class Booleans extends DelegatingDeserializer {
-        Booleans(JsonDeserializer<?> plain) {
+    private static final class Booleans extends Scalars {
+        Booleans(ValueDeserializer<?> plain) {
             super(plain);
         }
 
         @Override
-        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
-            return extend(plain);
-        }
-
-        @Override
-        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) {
             if (!isTextOrNumber(in)) {
                 return _delegatee.deserialize(in, context);
             }
-            return switch (in.getText().trim().toLowerCase(Locale.ROOT)) {
+            return switch (in.getString().trim().toLowerCase(Locale.ROOT)) {
                 case "true", "t", "yes", "y", "1", "1.0" -> true;
                 case "false", "f", "no", "n", "0", "0.0" -> false;
                 case "", "null" -> _delegatee.deserialize(in, context);
@@ -168,13 +173,13 @@ final class ExactScalars {
                     throw refusal(
                             context,
                             handledType(),
-                            in.getText(),
+                            in.getString(),
                             "is not a boolean; expected true, t, yes, y or 1, or false, f, no, n or 0");
             };
         }
     }
 
-    private static final class Integers extends DelegatingDeserializer {
+    private static final class Integers extends Scalars {
         private static final BigDecimal LIMIT = BigDecimal.valueOf(DOUBLE_LIMIT);
 
         private final Function<BigDecimal, Object> convert;
@@ -182,20 +187,15 @@ final class ExactScalars {
         /** Jackson reads 200 as the byte -56. */
         private final boolean isByte;
 
-        Integers(JsonDeserializer<?> plain, Function<BigDecimal, Object> convert, boolean isByte) {
+        Integers(ValueDeserializer<?> plain, Function<BigDecimal, Object> convert, boolean isByte) {
             super(plain);
             this.convert = convert;
             this.isByte = isByte;
         }
 
         @Override
-        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
-            return extend(plain);
-        }
-
-        @Override
-        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            BigDecimal number = needsCheck(in, context) ? parse(in.getText().trim()) : null;
+        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) {
+            BigDecimal number = needsCheck(in, context) ? parse(in.getString().trim()) : null;
             if (number == null) {
                 return _delegatee.deserialize(in, context);
             }
@@ -204,7 +204,7 @@ final class ExactScalars {
                 throw refusal(
                         context,
                         handledType(),
-                        in.getText(),
+                        in.getString(),
                         "may have a decimal point or a separator of thousands; " + LOCALE_ADVICE
                                 + ", or declare a BigDecimal if it is a decimal point");
             }
@@ -212,12 +212,13 @@ final class ExactScalars {
                 throw refusal(
                         context,
                         handledType(),
-                        in.getText(),
+                        in.getString(),
                         "is so large that it may have been rounded; export the column as integers (Int64 in pandas),"
                                 + " or declare a BigDecimal");
             }
             if (number.stripTrailingZeros().scale() > 0) {
-                throw refusal(context, handledType(), in.getText(), "has a fraction; declare a BigDecimal or a double");
+                throw refusal(
+                        context, handledType(), in.getString(), "has a fraction; declare a BigDecimal or a double");
             }
             try {
                 return convert.apply(number);
@@ -225,16 +226,16 @@ final class ExactScalars {
                 throw refusal(
                         context,
                         handledType(),
-                        in.getText(),
+                        in.getString(),
                         "is outside the range of " + handledType().getSimpleName() + "; declare a long");
             }
         }
 
-        private boolean needsCheck(JsonParser in, DeserializationContext context) throws IOException {
+        private boolean needsCheck(JsonParser in, DeserializationContext context) {
             return switch (in.currentTokenId()) {
                 case JsonTokenId.ID_NUMBER_INT -> isByte;
                 case JsonTokenId.ID_NUMBER_FLOAT -> !context.isEnabled(DeserializationFeature.ACCEPT_FLOAT_AS_INT);
-                case JsonTokenId.ID_STRING -> isByte || hasPointOrExponent(in.getText());
+                case JsonTokenId.ID_STRING -> isByte || hasPointOrExponent(in.getString());
                 default -> false;
             };
         }
@@ -254,7 +255,7 @@ final class ExactScalars {
     }
 
     /** A fraction becomes the nearest value, as everywhere. An integer must keep its digits. */
-    private static final class Floats extends DelegatingDeserializer {
+    private static final class Floats extends Scalars {
         /** SQLite writes infinity as 1e999 or 9.0e+999. */
         private static final Pattern INFINITY = Pattern.compile("[+-]?([19](\\.0)?e\\+?999|Infinity)");
 
@@ -262,20 +263,15 @@ final class ExactScalars {
 
         private final boolean isFloat;
 
-        Floats(JsonDeserializer<?> plain, boolean isFloat) {
+        Floats(ValueDeserializer<?> plain, boolean isFloat) {
             super(plain);
             this.isFloat = isFloat;
         }
 
         @Override
-        protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> plain) {
-            return extend(plain);
-        }
-
-        @Override
-        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        public @Nullable Object deserialize(JsonParser in, DeserializationContext context) {
             expectOneMeaning(in, context, handledType());
-            Double named = in.hasToken(JsonToken.VALUE_STRING) ? named(in.getText()) : null;
+            Double named = in.hasToken(JsonToken.VALUE_STRING) ? named(in.getString()) : null;
             if (named != null) {
                 return isFloat ? (Object) named.floatValue() : named;
             }
@@ -283,14 +279,15 @@ final class ExactScalars {
                     ? parseFloat(in)
                     : _delegatee.deserialize(in, context);
             if (read instanceof Number number && isTextOrNumber(in) && isChanged(number.doubleValue(), in)) {
-                throw refusal(context, handledType(), in.getText(), "would become " + read + "; declare a BigDecimal");
+                throw refusal(
+                        context, handledType(), in.getString(), "would become " + read + "; declare a BigDecimal");
             }
             return read;
         }
 
         /** Jackson rounds a number that it has buffered twice, first to a double. */
-        private static Object parseFloat(JsonParser in) throws IOException {
-            return NumberInput.parseFloat(in.getText(), in.isEnabled(StreamReadFeature.USE_FAST_DOUBLE_PARSER));
+        private static Object parseFloat(JsonParser in) {
+            return NumberInput.parseFloat(in.getString(), in.isEnabled(StreamReadFeature.USE_FAST_DOUBLE_PARSER));
         }
 
         private static @Nullable Double named(String text) {
@@ -305,14 +302,14 @@ final class ExactScalars {
             };
         }
 
-        private boolean isChanged(double read, JsonParser in) throws IOException {
+        private boolean isChanged(double read, JsonParser in) {
             if (read == 0) {
-                return !isZero(in.getText());
+                return !isZero(in.getString());
             }
             if (Math.abs(read) < (isFloat ? FLOAT_LIMIT : DOUBLE_LIMIT)) {
                 return false;
             }
-            String text = in.getText().trim();
+            String text = in.getString().trim();
             if (Double.isInfinite(read)) {
                 return !INFINITY.matcher(text).matches();
             }

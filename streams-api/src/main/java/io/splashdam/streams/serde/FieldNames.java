@@ -1,6 +1,5 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the fields of a class that a name fits apart from case and separators: {@code unit_price}, {@code Unit Price} and

@@ -2,23 +2,24 @@ package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.introspect.AnnotatedField;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
-import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.introspect.AnnotatedField;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.ser.ValueSerializerModifier;
 
 /** Refuses to write a class with a field that Jackson would leave out, because it is not public and has no getter. */
 // A mapper's modifiers are never serialized.
 @SuppressWarnings("serial")
-final class HiddenFields extends BeanSerializerModifier {
+final class HiddenFields extends ValueSerializerModifier {
     @Override
     public List<BeanPropertyWriter> changeProperties(
-            SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> written) {
+            SerializationConfig config, BeanDescription.Supplier described, List<BeanPropertyWriter> written) {
+        BeanDescription bean = described.get();
         if (bean.getClassAnnotations().has(JsonAutoDetect.class) || bean.findAnyGetter() != null) {
             return written;
         }
@@ -26,7 +27,7 @@ final class HiddenFields extends BeanSerializerModifier {
         for (AnnotatedField field : bean.getClassInfo().fields()) {
             // An annotation such as JsonIgnore shows that the author has decided.
             if (!field.isTransient()
-                    && field.getAllAnnotations().size() == 0
+                    && field.annotations().findAny().isEmpty()
                     && !field.getDeclaringClass().getName().startsWith("java.")) {
                 hidden.add(field.getName());
             }

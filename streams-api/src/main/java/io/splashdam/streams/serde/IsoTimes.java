@@ -1,29 +1,15 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.BeanProperty;
-import com.fasterxml.jackson.databind.DatabindContext;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.KeyDeserializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import io.splashdam.streams.engine.values.DateText;
 import io.splashdam.streams.engine.values.InstantText;
-import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.Month;
 import java.time.MonthDay;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
@@ -36,13 +22,25 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalQuery;
+import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DatabindContext;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.KeyDeserializer;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.module.SimpleModule;
 
 /**
  * Writes the classes of {@code java.time} as ISO 8601 text with their zones and offsets, or with the pattern of a {@link
- * JsonFormat}. {@link TimeText} reads them. Unlike Jackson's module for them, it refuses numbers, whose unit would be a guess.
+ * JsonFormat}. {@link TimeText} reads them. Unlike Jackson's own rules for them, it refuses numbers, whose unit would be a guess.
  */
 final class IsoTimes {
     private IsoTimes() {}
@@ -62,6 +60,7 @@ final class IsoTimes {
                 YearMonth.class,
                 YearMonth::toString,
                 by(text -> YearMonth.parse(TimeText.withIsoYear(text)), YearMonth::from));
+        add(module, Month.class, Month::name, by(IsoTimes::month, Month::from));
         add(module, MonthDay.class, MonthDay::toString, by(MonthDay::parse, MonthDay::from));
         add(module, Duration.class, Duration::toString, (rules, text) -> Duration.parse(text));
         add(module, Period.class, Period::toString, (rules, text) -> Period.parse(text));
@@ -72,6 +71,14 @@ final class IsoTimes {
     /** Returns null unless a range of bytes has the usual form of an instant. Throws a {@link DateTimeException} if its day does not exist. */
     static @Nullable Instant usualInstant(byte[] text, int at, int length) {
         return InstantText.parseUsual(text, at, length);
+    }
+
+    private static Month month(String name) {
+        try {
+            return Month.valueOf(name.strip().toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw new DateTimeException("Expected the name of a month, but found " + name, e);
+        }
     }
 
     private static <T> BiFunction<TimeText, String, T> by(Function<String, T> standard, TemporalQuery<T> from) {
@@ -85,15 +92,14 @@ final class IsoTimes {
         module.addDeserializer(type, reader);
         module.addKeyDeserializer(type, new KeyDeserializer() {
             @Override
-            public Object deserializeKey(String key, DeserializationContext context) throws IOException {
+            public Object deserializeKey(String key, DeserializationContext context) {
                 return reader.read(key, context);
             }
         });
     }
 
     /** Returns the rules of a field, or those of the mapper for a whole value. Refuses an annotation that would have no effect. */
-    private static TimeText rulesOf(@Nullable BeanProperty field, Class<?> type, DatabindContext context)
-            throws JsonMappingException {
+    private static TimeText rulesOf(@Nullable BeanProperty field, Class<?> type, DatabindContext context) {
         JsonFormat.Value format = field == null
                 ? context.getDefaultPropertyFormat(type)
                 : field.findPropertyFormat(context.getConfig(), type);
@@ -108,14 +114,13 @@ final class IsoTimes {
     }
 
     private static <R> R badFormat(
-            @Nullable BeanProperty field, Class<?> type, @Nullable String reason, DatabindContext context)
-            throws JsonMappingException {
+            @Nullable BeanProperty field, Class<?> type, @Nullable String reason, DatabindContext context) {
         String owner = field == null ? type.getSimpleName() : field.getName();
         return context.reportBadDefinition(type, "@JsonFormat of " + owner + ": " + reason);
     }
 
     /** Reads the text of a time with the rules of its field. */
-    static final class Reader<T> extends JsonDeserializer<T> implements ContextualDeserializer {
+    static final class Reader<T> extends ValueDeserializer<T> {
         private final Class<T> type;
         private final BiFunction<TimeText, String, T> parse;
         private final TimeText rules;
@@ -127,13 +132,12 @@ final class IsoTimes {
         }
 
         @Override
-        public JsonDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property)
-                throws JsonMappingException {
+        public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
             return new Reader<>(type, parse, rulesOf(property, type, context));
         }
 
         @Override
-        public @Nullable T deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        public @Nullable T deserialize(JsonParser in, DeserializationContext context) {
             // A pattern such as yyyyMMdd gives a number its meaning.
             boolean isDigits = rules.hasPattern() && in.hasToken(JsonToken.VALUE_NUMBER_INT);
             if (!in.hasToken(JsonToken.VALUE_STRING) && !isDigits) {
@@ -141,10 +145,10 @@ final class IsoTimes {
                         type,
                         "expected ISO 8601 text for a %s, but found %s; declare a number as long",
                         type.getSimpleName(),
-                        in.getText());
+                        in.getString());
             }
             // An empty text is null, as for numbers.
-            return in.getText().isEmpty() ? null : read(in.getText(), context);
+            return in.getString().isEmpty() ? null : read(in.getString(), context);
         }
 
         /** Returns true if a text in the usual form of an {@code Instant} gives that instant. */
@@ -162,7 +166,7 @@ final class IsoTimes {
             }
         }
 
-        T read(String text, DeserializationContext context) throws JsonMappingException {
+        T read(String text, DeserializationContext context) {
             try {
                 return parse.apply(rules.forText(text), text);
             } catch (TimeText.Mismatch | DateText.Ambiguous e) {
@@ -175,7 +179,7 @@ final class IsoTimes {
     }
 
     /** Writes a time with the pattern of its field. */
-    static final class Writer<T> extends JsonSerializer<T> implements ContextualSerializer {
+    static final class Writer<T> extends ValueSerializer<T> {
         private final Class<T> type;
         private final Function<T, String> format;
 
@@ -185,7 +189,7 @@ final class IsoTimes {
         }
 
         @Override
-        public void serialize(T value, JsonGenerator out, SerializerProvider provider) throws IOException {
+        public void serialize(T value, JsonGenerator out, SerializationContext provider) {
             out.writeString(format.apply(value));
         }
 
@@ -194,8 +198,7 @@ final class IsoTimes {
         }
 
         @Override
-        public JsonSerializer<?> createContextual(SerializerProvider provider, @Nullable BeanProperty property)
-                throws JsonMappingException {
+        public ValueSerializer<?> createContextual(SerializationContext provider, @Nullable BeanProperty property) {
             if (property == null) {
                 return this;
             }
@@ -205,7 +208,7 @@ final class IsoTimes {
                 return badFormat(
                         property,
                         type,
-                        "a numeric shape requires jackson-datatype-jsr310; pass a mapper with it to JsonSerde.of",
+                        "a numeric shape requires the rules of Jackson for times; pass new JsonMapper() to JsonSerde.of",
                         provider);
             }
             try {

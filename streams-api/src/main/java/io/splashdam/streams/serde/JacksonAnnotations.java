@@ -10,14 +10,14 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.annotation.JsonNaming;
+import tools.jackson.databind.util.ClassUtil;
 
 /** Finds the annotations of Jackson that do more than to name and order the fields of a record. */
 final class JacksonAnnotations {

@@ -1,20 +1,5 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.deser.CreatorProperty;
-import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.ExpectedField;
 import io.splashdam.streams.engine.metrics.SerdeMeter;
@@ -23,25 +8,40 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.JsonClass;
+import io.splashdam.streams.engine.values.Jackson2;
 import io.splashdam.streams.engine.values.JsonDoubts;
 import io.splashdam.streams.engine.values.KeyDecimals;
 import io.splashdam.streams.engine.values.Kotlin;
 import io.splashdam.streams.engine.values.SealedJson;
 import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.engine.values.ValueModules;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.deser.CreatorProperty;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.StringNode;
+import tools.jackson.databind.util.ClassUtil;
 
 /** Implements {@link JsonSerde} for the engine. Thread-safe. */
 final class JsonCodec<T> implements CodecSerde<T> {
@@ -73,6 +73,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private volatile @Nullable Codec<T> ofState;
 
     JsonCodec(Class<T> type, ObjectMapper mapper, boolean hasDefaultRules, boolean isOfKeys) {
+        Jackson2.refuseIn(type);
         this.ofTopics = this;
         this.normalizesDecimals = false;
         this.isOfKeys = isOfKeys;
@@ -106,17 +107,18 @@ final class JsonCodec<T> implements CodecSerde<T> {
     }
 
     /** Adds the modules that keep the order of sets and the classes of elements, and that convert the classes of Kotlin. */
-    static ObjectMapper withValueModules(ObjectMapper mapper) {
-        return mapper.registerModules(ValueModules.create());
+    static JsonMapper.Builder withValueModules(JsonMapper.Builder builder) {
+        return builder.addModules(ValueModules.create());
     }
 
     /**
      * Adds the rules that only the default mapper has. Its readers check for trailing text instead, because the
      * deserializer of a field, such as that of a value class of Kotlin, may call the mapper in the middle of the JSON.
      */
-    static ObjectMapper asDefault(ObjectMapper mapper) {
-        mapper.disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-        return SealedJson.addTo(mapper, generator -> generator instanceof SortingGenerator);
+    static ObjectMapper asDefault(JsonMapper.Builder builder) {
+        return builder.disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .addModule(SealedJson.module(generator -> generator instanceof SortingGenerator))
+                .build();
     }
 
     /** Returns true for a parameter of a data class of Kotlin that has a default value. */
@@ -192,10 +194,9 @@ final class JsonCodec<T> implements CodecSerde<T> {
                         isOfKeys ? SortingGenerator.write(writer, value, decimals()) : writer.writeValueAsBytes(value);
                 into.write(bytes, 0, bytes.length);
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new SerializationException("A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+
         } finally {
             meter.exit();
         }
@@ -230,7 +231,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
             PlainRecordReader plain = PlainRecordReader.of(type);
             Object record = plain == null || (isOfKeys && plain.hasDoubles()) ? null : plain.read(bytes, at, length);
             return record != null ? type.cast(record) : parse(quick, bytes, at, length);
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             return read(reader, bytes, at, length);
         }
     }
@@ -240,7 +241,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
         PlainRecordReader plain = quickReader == null || isOfKeys ? null : PlainRecordReader.of(type);
         try {
             return plain == null || plain.runsUserCode() ? null : type.cast(plain.read(bytes, at, length));
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             return null;
         }
     }
@@ -253,7 +254,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private T read(ObjectReader explaining, byte[] bytes, int at, int length) {
         try {
             return parse(explaining, bytes, at, length);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             String path = path(e, treeOf(bytes, at, length));
             if (e instanceof MismatchedInputException mismatch
                     && e.getOriginalMessage().contains("FAIL_ON_NULL_FOR_PRIMITIVES")) {
@@ -261,17 +262,15 @@ final class JsonCodec<T> implements CodecSerde<T> {
                 throw unreadable(path + noValue(mismatch.getTargetType()), null);
             }
             throw unreadable(path + ExactScalars.describe(e) + Kotlin.advice(type), e);
-        } catch (IOException e) {
-            throw unreadable(e.getMessage(), e);
         }
     }
 
-    private T parse(ObjectReader chosen, byte[] bytes, int at, int length) throws IOException {
+    private T parse(ObjectReader chosen, byte[] bytes, int at, int length) {
         if (!isOfKeys) {
             return chosen.readValue(bytes, at, length);
         }
         if (quickReader != null && ColumnTexts.isPlainKey(type, bytes, at, length)) {
-            return chosen.readValue(TextNode.valueOf(new String(bytes, at, length, StandardCharsets.UTF_8)));
+            return chosen.readValue(StringNode.valueOf(new String(bytes, at, length, StandardCharsets.UTF_8)));
         }
         try (var parser = new ExactDoubles(chosen.createParser(bytes, at, length))) {
             return chosen.readValue(parser);
@@ -297,7 +296,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
         try {
             parse(reader.withAttribute(CheckedFields.Listener.class, listener), bytes, at, length);
             return fields;
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             // The operator that needs the value reports the failure.
             return List.of();
         }
@@ -339,7 +338,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
     }
 
     /** Returns Jackson's message with the path of the field. */
-    private static String reason(JsonProcessingException failure) {
+    private static String reason(JacksonException failure) {
         return path(failure, MissingNode.getInstance()) + failure.getOriginalMessage();
     }
 
@@ -352,26 +351,24 @@ final class JsonCodec<T> implements CodecSerde<T> {
     private JsonNode treeOf(byte[] bytes, int at, int length) {
         try {
             return mapper.readTree(bytes, at, length);
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             return MissingNode.getInstance();
         }
     }
 
     /** Returns the path of a failure with the names that the fields have in the input. */
-    private static String path(JsonProcessingException failure, JsonNode input) {
+    private static String path(JacksonException failure, JsonNode input) {
         StringBuilder path = new StringBuilder();
         JsonNode node = input;
-        if (failure instanceof JsonMappingException mapping) {
-            for (JsonMappingException.Reference step : mapping.getPath()) {
-                String name = step.getFieldName() == null ? null : FieldNames.spellingIn(node, step.getFieldName());
-                path.append('/').append(name != null ? name : step.getIndex());
-                node = name != null ? node.path(name) : node.path(step.getIndex());
-            }
+        for (JacksonException.Reference step : failure.getPath()) {
+            String name = step.getPropertyName() == null ? null : FieldNames.spellingIn(node, step.getPropertyName());
+            path.append('/').append(name != null ? name : step.getIndex());
+            node = name != null ? node.path(name) : node.path(step.getIndex());
         }
         return path.isEmpty() ? "" : "at " + path + ": ";
     }
 
-    private SerializationException unreadable(@Nullable String reason, @Nullable IOException cause) {
+    private SerializationException unreadable(@Nullable String reason, @Nullable JacksonException cause) {
         return new SerializationException(type.getName() + " cannot be read: " + reason, cause);
     }
 
@@ -380,23 +377,23 @@ final class JsonCodec<T> implements CodecSerde<T> {
         try {
             return Map.of(
                     "", fields(mapper.constructType(type), new HashSet<>()).strip());
-        } catch (JsonMappingException | RuntimeException e) {
+        } catch (RuntimeException e) {
             // A class that cannot be written is in no key.
             return Map.of();
         }
     }
 
     /** Returns a text such as {@code (city, shop (id integer))}. Definitions of stores contain it, so it must not change. */
-    private String fields(JavaType of, Set<JavaType> seen) throws JsonMappingException {
+    private String fields(JavaType of, Set<JavaType> seen) {
         Class<?> raw = of.isPrimitive() ? ClassUtil.wrapperType(of.getRawClass()) : of.getRawClass();
         if (Number.class.isAssignableFrom(raw)) {
             return raw == Double.class || raw == Float.class || raw == BigDecimal.class ? " decimal" : " integer";
-        } else if (of.getContentType() != null) {
+        } else if (of.getContentType() != null && raw != Optional.class) {
             return fields(of.getContentType(), seen);
         }
         var text = new StringJoiner(", ", " (", ")").setEmptyValue("");
         if (seen.add(of)) {
-            var serializer = mapper.getSerializerProviderInstance().findValueSerializer(of);
+            var serializer = mapper._serializationContext().findValueSerializer(of);
             for (var all = serializer.properties(); all.hasNext(); ) {
                 var field = all.next();
                 text.add(field.getName() + fields(field.getType(), seen));

@@ -1,17 +1,11 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.CoercionAction;
-import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.type.LogicalType;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serializer;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Converts objects to JSON and back: {@code JsonSerde.of(Order.class)}. The classes of {@code java.time} are ISO 8601
@@ -40,6 +34,9 @@ import org.apache.kafka.common.serialization.Serializer;
  *
  * <p>A {@code BigDecimal} in the key of a store or a repartition topic loses its trailing zeros, so 7.5 and 7.50 are one key.
  *
+ * <p>The serde uses Jackson 3. It throws an {@link IllegalArgumentException} for a class with a {@code JsonNode} or an
+ * annotation of {@code com.fasterxml.jackson.databind}, because Jackson 3 would convert that class differently.
+ *
  * <p>The text {@code null} in a topic is read like a tombstone.
  *
  * <p>A store keeps a sorted or an enum collection only if the field is declared with its class, such as {@code TreeSet} instead of
@@ -54,7 +51,7 @@ import org.apache.kafka.common.serialization.Serializer;
  * Consumed.of(Event[].class)} reads such a list.
  */
 public final class JsonSerde<T> implements Serde<T> {
-    static final ObjectMapper DEFAULT_MAPPER = JsonCodec.asDefault(newMapper());
+    static final ObjectMapper DEFAULT_MAPPER = JsonCodec.asDefault(MapperRules.builder());
 
     private final JsonCodec<T> codec;
 
@@ -73,28 +70,11 @@ public final class JsonSerde<T> implements Serde<T> {
     }
 
     /**
-     * Returns a new mapper with the rules of {@link #of(Class)}, to which an application can add its own. It has no
-     * rule for sealed types, so that the application can choose their format.
+     * Returns a new mapper with the rules of {@link #of(Class)}. An application adds its own rules with {@code rebuild()}.
+     * The mapper has no rule for sealed types, so that the application can choose their format.
      */
-    public static ObjectMapper newMapper() {
-        SimpleModule module = new SimpleModule("splashdam").setDeserializerModifier(new CheckedFields.Modifier());
-        module.setSerializerModifier(new HiddenFields());
-        IsoTimes.addTo(module);
-        ObjectMapper mapper = JsonMapper.builder()
-                .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
-                .accessorNaming(new RecordAccessors())
-                .build()
-                .registerModules(module, new Optionals())
-                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-                .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-                .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-                .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE)
-                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-        mapper.coercionConfigFor(LogicalType.Boolean).setCoercion(CoercionInputShape.Integer, CoercionAction.Fail);
-        mapper.coercionConfigFor(LogicalType.Enum).setCoercion(CoercionInputShape.EmptyString, CoercionAction.AsNull);
-        ColumnTexts.addTo(mapper);
-        return JsonCodec.withValueModules(mapper);
+    public static JsonMapper newMapper() {
+        return MapperRules.builder().build();
     }
 
     /**

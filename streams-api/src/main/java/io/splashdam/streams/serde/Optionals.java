@@ -1,32 +1,29 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.BeanProperty;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
-import com.fasterxml.jackson.databind.deser.Deserializers;
-import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.BeanSerializerFactory;
-import com.fasterxml.jackson.databind.ser.ContextualSerializer;
-import com.fasterxml.jackson.databind.ser.Serializers;
-import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.deser.Deserializers;
+import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.Serializers;
+import tools.jackson.databind.type.ReferenceType;
 
 /**
- * Writes an {@link Optional} as its content or as null, and reads null and a missing field as empty. Jackson's module for
- * this would be a dependency that Kafka Streams does not have. It takes precedence if an application registers it.
+ * Writes an {@link Optional} as its content or as null, and reads null and a missing field as empty. Jackson's own rules would
+ * change stored JSON: they leave out some empty fields, and read null as a present tree.
  */
 // A mapper's modules are never serialized.
 @SuppressWarnings("serial")
@@ -35,20 +32,30 @@ final class Optionals extends SimpleModule {
     public void setupModule(SetupContext context) {
         context.addSerializers(new Serializers.Base() {
             @Override
-            public @Nullable JsonSerializer<?> findSerializer(
-                    SerializationConfig config, JavaType type, BeanDescription bean) {
-                if (!type.hasRawClass(Optional.class) || type.isReferenceType()) {
-                    return null;
-                }
-                JavaType content = type.containedTypeOrUnknown(0);
-                return new Writer(content, BeanSerializerFactory.instance.createTypeSerializer(config, content), null);
+            public @Nullable ValueSerializer<?> findReferenceSerializer(
+                    SerializationConfig config,
+                    ReferenceType type,
+                    BeanDescription.Supplier bean,
+                    JsonFormat.Value format,
+                    @Nullable TypeSerializer names,
+                    @Nullable ValueSerializer<Object> own) {
+                return type.hasRawClass(Optional.class) ? new Writer(type.getContentType(), names, null) : null;
             }
         });
         context.addDeserializers(new Deserializers.Base() {
             @Override
-            public @Nullable JsonDeserializer<?> findBeanDeserializer(
-                    JavaType type, DeserializationConfig config, BeanDescription bean) {
-                return type.hasRawClass(Optional.class) ? new Reader(type.containedTypeOrUnknown(0), null) : null;
+            public @Nullable ValueDeserializer<?> findReferenceDeserializer(
+                    ReferenceType type,
+                    DeserializationConfig config,
+                    BeanDescription.Supplier bean,
+                    @Nullable TypeDeserializer names,
+                    @Nullable ValueDeserializer<?> own) {
+                return type.hasRawClass(Optional.class) ? new Reader(type.getContentType(), null) : null;
+            }
+
+            @Override
+            public boolean hasDeserializerFor(DeserializationConfig config, Class<?> type) {
+                return type == Optional.class;
             }
         });
     }
@@ -58,28 +65,27 @@ final class Optionals extends SimpleModule {
         return field != null && field.getAnnotation(JsonFormat.class) != null && content.isFinal();
     }
 
-    private static final class Writer extends JsonSerializer<Optional<?>> implements ContextualSerializer {
+    private static final class Writer extends ValueSerializer<Optional<?>> {
         private final JavaType content;
         private final @Nullable TypeSerializer names;
-        private final @Nullable JsonSerializer<Object> formatted;
+        private final @Nullable ValueSerializer<Object> formatted;
 
         /** @param names writes the class of the content, as for a sealed interface. Null if the declared type needs none */
-        Writer(JavaType content, @Nullable TypeSerializer names, @Nullable JsonSerializer<Object> formatted) {
+        Writer(JavaType content, @Nullable TypeSerializer names, @Nullable ValueSerializer<Object> formatted) {
             this.names = names;
             this.content = content;
             this.formatted = formatted;
         }
 
         @Override
-        public JsonSerializer<?> createContextual(SerializerProvider provider, @Nullable BeanProperty field)
-                throws JsonMappingException {
+        public ValueSerializer<?> createContextual(SerializationContext provider, @Nullable BeanProperty field) {
             return hasFormat(field, content)
-                    ? new Writer(content, names, provider.findValueSerializer(content, field))
+                    ? new Writer(content, names, provider.findPrimaryPropertySerializer(content, field))
                     : this;
         }
 
         @Override
-        public void serialize(Optional<?> value, JsonGenerator out, SerializerProvider provider) throws IOException {
+        public void serialize(Optional<?> value, JsonGenerator out, SerializationContext provider) {
             if (value.isEmpty()) {
                 out.writeNull();
             } else if (formatted != null) {
@@ -88,33 +94,33 @@ final class Optionals extends SimpleModule {
                 JavaType actual =
                         provider.constructSpecializedType(content, value.get().getClass());
                 if (names == null) {
-                    provider.findTypedValueSerializer(actual, true, null).serialize(value.get(), out, provider);
+                    provider.findTypedValueSerializer(actual, true).serialize(value.get(), out, provider);
                 } else {
-                    provider.findValueSerializer(actual, null).serializeWithType(value.get(), out, provider, names);
+                    provider.findPrimaryPropertySerializer(actual, null)
+                            .serializeWithType(value.get(), out, provider, names);
                 }
             }
         }
     }
 
-    private static final class Reader extends JsonDeserializer<Optional<?>> implements ContextualDeserializer {
+    private static final class Reader extends ValueDeserializer<Optional<?>> {
         private final JavaType content;
-        private final @Nullable JsonDeserializer<Object> formatted;
+        private final @Nullable ValueDeserializer<Object> formatted;
 
-        Reader(JavaType content, @Nullable JsonDeserializer<Object> formatted) {
+        Reader(JavaType content, @Nullable ValueDeserializer<Object> formatted) {
             this.content = content;
             this.formatted = formatted;
         }
 
         @Override
-        public JsonDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty field)
-                throws JsonMappingException {
+        public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty field) {
             return hasFormat(field, content)
                     ? new Reader(content, context.findContextualValueDeserializer(content, field))
                     : this;
         }
 
         @Override
-        public Optional<?> deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        public Optional<?> deserialize(JsonParser in, DeserializationContext context) {
             return Optional.ofNullable(
                     formatted != null ? formatted.deserialize(in, context) : context.readValue(in, content));
         }

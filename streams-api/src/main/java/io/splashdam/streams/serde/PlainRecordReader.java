@@ -1,10 +1,5 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
-import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -13,6 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.deser.SettableBeanProperty;
 
 /**
  * Reads a record of {@linkplain PlainValue scalars, records and lists} from {@linkplain PlainJsonCursor plain JSON},
@@ -68,8 +66,7 @@ final class PlainRecordReader {
             return null;
         }
         ObjectMapper mapper = JsonSerde.DEFAULT_MAPPER;
-        DeserializationContext context = ((DefaultDeserializationContext) mapper.getDeserializationContext())
-                .createDummyInstance(mapper.getDeserializationConfig());
+        DeserializationContext context = mapper._deserializationContext();
         try {
             RecordReader rules =
                     context.findRootValueDeserializer(mapper.constructType(type)) instanceof CheckedFields checked
@@ -89,7 +86,7 @@ final class PlainRecordReader {
                 types.add(plain);
             }
             return new PlainRecordReader(type, rules, types);
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             // The mapper reports this for each value.
             return null;
         }
@@ -118,10 +115,10 @@ final class PlainRecordReader {
     /**
      * Returns null if the JSON is left to Jackson.
      *
-     * @throws IOException if only Jackson's general code can read the JSON, or explain the failure
+     * @throws RuntimeException if only Jackson's general code can read the JSON, or explain the failure
      */
     @Nullable
-    Object read(byte[] bytes, int at, int length) throws IOException {
+    Object read(byte[] bytes, int at, int length) {
         var in = new PlainJsonCursor(bytes, at, length);
         Object record = length > MAX_JSON_BYTES ? null : read(in);
         return in.isAtEnd() ? record : null;
@@ -129,7 +126,7 @@ final class PlainRecordReader {
 
     /** Reads the next object, like {@link #read(byte[], int, int)}. */
     @Nullable
-    Object read(PlainJsonCursor in) throws IOException {
+    Object read(PlainJsonCursor in) {
         if (!in.skip('{')) {
             return null;
         }
@@ -164,7 +161,7 @@ final class PlainRecordReader {
     }
 
     /** Reads a name that does not follow the last one in {@link #names}. Returns its index there, or -1. */
-    private int readOtherName(PlainJsonCursor in) throws IOException {
+    private int readOtherName(PlainJsonCursor in) {
         Name[] known = names;
         for (int index = 0; index < known.length; index++) {
             if (in.skip(known[index].text)) {
@@ -175,7 +172,7 @@ final class PlainRecordReader {
     }
 
     /** Synchronized, so that no name is lost whose index another thread uses. Two threads may add the same name. */
-    private synchronized int addName(String text) throws IOException {
+    private synchronized int addName(String text) {
         Integer component = rules.indexOf(text);
         Name[] more = Arrays.copyOf(names, names.length + 1);
         more[names.length] = new Name(new PlainJsonCursor.Name(text), component == null ? UNKNOWN : component);

@@ -2,13 +2,7 @@ package io.splashdam.streams.serde;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
-import com.fasterxml.jackson.databind.ser.BeanSerializer;
-import com.fasterxml.jackson.databind.ser.PropertyWriter;
 import io.splashdam.state.ByteSink;
-import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -20,6 +14,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.ser.PropertyWriter;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 /**
  * Writes a record of scalars and other such records without a generator of Jackson
@@ -36,7 +35,7 @@ final class PlainRecordWriter {
         protected Optional<PlainRecordWriter> computeValue(Class<?> type) {
             try {
                 return Optional.ofNullable(create(type, Set.of()));
-            } catch (IOException | RuntimeException e) {
+            } catch (RuntimeException e) {
                 // The mapper reports this for each value.
                 return Optional.empty();
             }
@@ -67,16 +66,16 @@ final class PlainRecordWriter {
     }
 
     /** @param outer the records that contain this one. A recursive record is left to Jackson, which limits its depth */
-    private static @Nullable PlainRecordWriter create(Class<?> type, Set<Class<?>> outer) throws IOException {
+    private static @Nullable PlainRecordWriter create(Class<?> type, Set<Class<?>> outer) {
         if (!type.isRecord() || outer.contains(type)) {
             return null;
         }
         Set<Class<?>> owners = new HashSet<>(outer);
         owners.add(type);
-        SerializerProvider provider = JsonSerde.DEFAULT_MAPPER.getSerializerProviderInstance();
+        SerializationContext provider = JsonSerde.DEFAULT_MAPPER._serializationContext();
         // A serializer that also names the type has another class.
-        JsonSerializer<?> root = provider.findTypedValueSerializer(type, true, null);
-        if (root.getClass() != BeanSerializer.class
+        ValueSerializer<?> root = provider.findTypedValueSerializer(type, true);
+        if (!(root instanceof BeanSerializerBase)
                 || JacksonAnnotations.firstWithEffect(type).isPresent()) {
             return null;
         }
@@ -86,7 +85,8 @@ final class PlainRecordWriter {
             Class<?> declared = MethodType.methodType(accessor.getType().getRawClass())
                     .wrap()
                     .returnType();
-            Function<Object, String> toText = textOf(declared, provider.findValueSerializer(declared, accessor));
+            Function<Object, String> toText =
+                    textOf(declared, provider.findPrimaryPropertySerializer(declared, accessor));
             PlainRecordWriter nested = accessor.getTypeSerializer() == null ? create(declared, owners) : null;
             if ((toText == null && nested == null && !UNQUOTED.contains(declared)) || !isPlain(accessor.getName())) {
                 return null;
@@ -97,7 +97,7 @@ final class PlainRecordWriter {
         return components.isEmpty() ? null : new PlainRecordWriter(components);
     }
 
-    private static @Nullable Function<Object, String> textOf(Class<?> type, JsonSerializer<?> serializer) {
+    private static @Nullable Function<Object, String> textOf(Class<?> type, ValueSerializer<?> serializer) {
         if (serializer instanceof IsoTimes.Writer<?> times) {
             return times::text;
         }

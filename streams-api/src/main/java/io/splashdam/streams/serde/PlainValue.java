@@ -1,11 +1,5 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.core.io.NumberInput;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
-import java.io.IOException;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -16,6 +10,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.NumberInput;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.deser.SettableBeanProperty;
 
 /** Converts the usual forms of a value to the type of a component, as the default mapper does. Thread-safe. */
 final class PlainValue {
@@ -76,8 +74,7 @@ final class PlainValue {
      * @param owners the records that contain the value
      */
     static @Nullable PlainValue of(
-            SettableBeanProperty component, JavaType declared, Set<Class<?>> owners, DeserializationContext context)
-            throws JsonMappingException {
+            SettableBeanProperty component, JavaType declared, Set<Class<?>> owners, DeserializationContext context) {
         Class<?> type = MethodType.methodType(declared.getRawClass()).wrap().returnType();
         if (type == List.class) {
             PlainValue each = of(component, declared.getContentType(), owners, context);
@@ -118,7 +115,7 @@ final class PlainValue {
 
     /** Reads the next value. Returns {@link #NOT_PLAIN} if Jackson has to read it. */
     @Nullable
-    Object read(PlainJsonCursor in) throws IOException {
+    Object read(PlainJsonCursor in) {
         Object value;
         if (in.isAtStructure()) {
             value = record != null ? record.read(in) : elements != null ? elements.readList(in) : null;
@@ -132,7 +129,7 @@ final class PlainValue {
         return value == null ? NOT_PLAIN : value;
     }
 
-    private @Nullable List<@Nullable Object> readList(PlainJsonCursor in) throws IOException {
+    private @Nullable List<@Nullable Object> readList(PlainJsonCursor in) {
         if (!in.skip('[')) {
             return null;
         }

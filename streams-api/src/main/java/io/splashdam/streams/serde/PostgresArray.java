@@ -1,9 +1,8 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JsonGenerator;
 
 /** Converts an array as PostgreSQL prints it, such as <code>{a,"b c",NULL}</code>, to an array of JSON with texts. Used once. */
 final class PostgresArray {
@@ -23,7 +22,7 @@ final class PostgresArray {
     }
 
     /** Returns false if a text is no such array. A part of it may have been written then. */
-    static boolean convert(String text, JsonGenerator out) throws IOException {
+    static boolean convert(String text, JsonGenerator out) {
         Matcher beginning = BEGINNING.matcher(text);
         if (!beginning.lookingAt()) {
             return false;
@@ -32,7 +31,7 @@ final class PostgresArray {
         return array.elements(1) && array.at == text.length();
     }
 
-    private boolean elements(int dimension) throws IOException {
+    private boolean elements(int dimension) {
         out.writeStartArray();
         if (!take('}')) {
             do {
@@ -48,7 +47,7 @@ final class PostgresArray {
         return true;
     }
 
-    private boolean scalar() throws IOException {
+    private boolean scalar() {
         if (take('"')) {
             return quoted();
         }
@@ -65,7 +64,7 @@ final class PostgresArray {
         return !element.isEmpty();
     }
 
-    private boolean quoted() throws IOException {
+    private boolean quoted() {
         var element = new StringBuilder();
         while (!take('"')) {
             take('\\');

@@ -1,18 +1,5 @@
 package io.splashdam.streams.serde;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.deser.BeanDeserializer;
-import com.fasterxml.jackson.databind.deser.CreatorProperty;
-import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
-import com.fasterxml.jackson.databind.deser.ValueInstantiator;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -21,6 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.CreatorProperty;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.ValueInstantiator;
+import tools.jackson.databind.deser.bean.BeanDeserializer;
 
 /**
  * Reads a record with Jackson's parser and the deserializers of its components, but without the general code for beans
@@ -49,7 +48,7 @@ final class RecordReader {
     }
 
     /** Returns null unless the deserializer only passes each field to the constructor of a record. */
-    static @Nullable RecordReader of(JsonDeserializer<?> general, DeserializationConfig config) {
+    static @Nullable RecordReader of(ValueDeserializer<?> general, DeserializationConfig config) {
         Class<?> type = general.handledType();
         if (!(general instanceof BeanDeserializer bean)
                 || !type.isRecord()
@@ -76,10 +75,10 @@ final class RecordReader {
     }
 
     /** Reads the object at whose start the parser is. */
-    Object read(JsonParser in, DeserializationContext context) throws IOException {
+    Object read(JsonParser in, DeserializationContext context) {
         Object[] values = new Object[components.length];
         int inOrder = 0;
-        while (inOrder < names.length && in.nextFieldName(names[inOrder])) {
+        while (inOrder < names.length && in.nextName(names[inOrder])) {
             in.nextToken();
             values[inOrder] = components[inOrder].deserialize(in, context);
             inOrder++;
@@ -90,13 +89,12 @@ final class RecordReader {
         return constructor.createFromObjectWith(context, values);
     }
 
-    private void readRest(JsonParser in, DeserializationContext context, Object[] values, int inOrder)
-            throws IOException {
+    private void readRest(JsonParser in, DeserializationContext context, Object[] values, int inOrder) {
         boolean[] isPresent = new boolean[values.length];
         Arrays.fill(isPresent, 0, inOrder, true);
 
         for (; !in.hasToken(JsonToken.END_OBJECT); in.nextToken()) {
-            expect(in.hasToken(JsonToken.FIELD_NAME));
+            expect(in.hasToken(JsonToken.PROPERTY_NAME));
             Integer index = indexOf(in.currentName());
             in.nextToken();
             if (index == null) {
@@ -129,17 +127,17 @@ final class RecordReader {
     }
 
     /** Calls the constructor of the record. */
-    Object create(Object[] values) throws IOException {
+    Object create(Object[] values) {
         try {
             return constructor.getWithArgsCreator().call(values);
         } catch (Exception e) {
-            throw new IOException("Expected a record, but its constructor has failed", e);
+            throw new IllegalArgumentException("Expected a record, but its constructor has failed", e);
         }
     }
 
     /** Returns null for an unknown name. Only the general code decides between names that compete. */
     @Nullable
-    Integer indexOf(String name) throws IOException {
+    Integer indexOf(String name) {
         Integer exact = indexes.get(name);
         if (exact != null) {
             return exact;
@@ -149,9 +147,9 @@ final class RecordReader {
         return fitting.isEmpty() ? null : fitting.get(0);
     }
 
-    private static void expect(boolean isValid) throws IOException {
+    private static void expect(boolean isValid) {
         if (!isValid) {
-            throw new IOException("Expected each field once, but one is missing or repeated");
+            throw new IllegalArgumentException("Expected each field once, but one is missing or repeated");
         }
     }
 }

@@ -2,14 +2,6 @@ package io.splashdam.streams.serde;
 
 import static java.lang.invoke.MethodType.methodType;
 
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.deser.BeanDeserializer;
-import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
-import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
-import com.fasterxml.jackson.databind.ser.BeanSerializer;
-import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Constructor;
@@ -41,6 +33,12 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.bean.BeanDeserializer;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 /**
  * Decides whether the objects of a class are deeply immutable, and are read from their JSON as they were written. The
@@ -100,7 +98,7 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
             return new RoundTrip(null, test(type, "the value", Set.of(), mapper, decimals));
         } catch (Obstacle e) {
             return never(e.getMessage());
-        } catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError e) {
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
             return never(type.getSimpleName() + " cannot be examined ("
                     + e.getClass().getSimpleName() + ")");
         }
@@ -108,7 +106,7 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
 
     private static Predicate<Object> test(
             Type declared, String place, Set<Class<?>> owners, ObjectMapper mapper, UnaryOperator<BigDecimal> decimals)
-            throws Obstacle, IOException, ReflectiveOperationException {
+            throws Obstacle, ReflectiveOperationException {
         Class<?> type =
                 declared instanceof Class<?> plain ? methodType(plain).wrap().returnType() : Object.class;
         if (ALWAYS_PRESERVED.contains(type)) {
@@ -143,7 +141,7 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
 
     private static Predicate<Object> testOfRecord(
             Class<?> type, Set<Class<?>> outer, ObjectMapper mapper, UnaryOperator<BigDecimal> decimals)
-            throws Obstacle, IOException, ReflectiveOperationException {
+            throws Obstacle, ReflectiveOperationException {
         String annotation = JacksonAnnotations.firstWithEffect(type).orElse(null);
         if (annotation != null) {
             throw new Obstacle(annotation);
@@ -235,13 +233,12 @@ record RoundTrip(@Nullable String obstacle, Predicate<Object> test) {
 
     /** Checks that Jackson writes exactly what the accessors return, and passes it to the canonical constructor. */
     private static void expectOnlyComponents(Class<?> type, Constructor<?> constructor, ObjectMapper mapper)
-            throws Obstacle, IOException {
-        DeserializationConfig config = mapper.getDeserializationConfig();
-        JsonDeserializer<?> checked = ((DefaultDeserializationContext) mapper.getDeserializationContext())
-                .createDummyInstance(config)
-                .findRootValueDeserializer(mapper.constructType(type));
+            throws Obstacle {
+        DeserializationConfig config = mapper.deserializationConfig();
+        ValueDeserializer<?> checked =
+                mapper._deserializationContext().findRootValueDeserializer(mapper.constructType(type));
         Obstacle otherwise = new Obstacle("Jackson does not convert " + type.getSimpleName() + " by its components");
-        if (!(mapper.getSerializerProviderInstance().findValueSerializer(type) instanceof BeanSerializer writer)
+        if (!(mapper._serializationContext().findValueSerializer(type) instanceof BeanSerializerBase writer)
                 || !(checked.getDelegatee() instanceof BeanDeserializer reader)
                 || !reader.getValueInstantiator().canCreateFromObjectWith()
                 || !reader.getValueInstantiator()

@@ -2,14 +2,7 @@ package io.splashdam.streams.serde;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.JsonGeneratorDelegate;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Sorts the members of each map, set and JSON object by their text, after Jackson has written them. Annotations and the
@@ -37,11 +36,11 @@ final class SortingGenerator extends JsonGeneratorDelegate {
      *
      * @param decimals returns the form in which a decimal is written
      */
-    static byte[] write(ObjectWriter writer, Object key, UnaryOperator<BigDecimal> decimals) throws IOException {
+    static byte[] write(ObjectWriter writer, Object key, UnaryOperator<BigDecimal> decimals) {
         var text = new Text();
         try (JsonGenerator plain = writer.createGenerator(text)) {
-            boolean isJson =
-                    JsonFactory.FORMAT_NAME_JSON.equals(writer.getFactory().getFormatName());
+            boolean isJson = JsonFactory.FORMAT_NAME_JSON.equals(
+                    writer.generatorFactory().getFormatName());
             writer.writeValue(isJson ? new SortingGenerator(plain, text, decimals) : plain, key);
         }
         return text.toByteArray();
@@ -63,23 +62,23 @@ final class SortingGenerator extends JsonGeneratorDelegate {
     }
 
     @Override
-    public void writeNumber(@Nullable BigDecimal number) throws IOException {
-        super.writeNumber(number == null ? null : decimals.apply(number));
+    public JsonGenerator writeNumber(@Nullable BigDecimal number) {
+        return super.writeNumber(number == null ? null : decimals.apply(number));
     }
 
     @Override
-    public void writeEndObject() throws IOException {
+    public JsonGenerator writeEndObject() {
         sortIf(currentValue() instanceof Map || currentValue() instanceof ObjectNode);
-        super.writeEndObject();
+        return super.writeEndObject();
     }
 
     @Override
-    public void writeEndArray() throws IOException {
+    public JsonGenerator writeEndArray() {
         sortIf(currentValue() instanceof Set);
-        super.writeEndArray();
+        return super.writeEndArray();
     }
 
-    private void sortIf(boolean isUnordered) throws IOException {
+    private void sortIf(boolean isUnordered) {
         if (isUnordered) {
             flush();
             text.sortOpenContainer();

@@ -3,8 +3,6 @@ package io.splashdam.streams.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.record.BatchBuilder;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class StateServerIT {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -74,7 +74,7 @@ class StateServerIT {
                 StreamsConfig.of("sensors").with("state.dir", temp.resolve("state")),
                 Embedded.on(splashdam));
         server = StateServer.start(app, "127.0.0.1:0");
-        assertThat(get("/stores/counts", 503).path("error").asText()).contains("only while it is running");
+        assertThat(get("/stores/counts", 503).path("error").asString()).contains("only while it is running");
         app.start();
         assertThat(app.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
     }
@@ -108,9 +108,9 @@ class StateServerIT {
     void aKeyHasItsValue() throws Exception {
         assertThat(get("/stores/counts/sensor%207", 200)).hasToString("{\"key\":\"sensor 7\",\"value\":5}");
         assertThat(get("/stores/by-number/3", 200)).hasToString("{\"key\":3,\"value\":36}");
-        assertThat(get("/stores/counts/nobody", 404).path("error").asText())
+        assertThat(get("/stores/counts/nobody", 404).path("error").asString())
                 .isEqualTo("Store counts does not contain the key nobody");
-        assertThat(get("/stores/by-number/three", 400).path("error").asText())
+        assertThat(get("/stores/by-number/three", 400).path("error").asString())
                 .startsWith("Key three is not valid: the keys of the store have the type");
     }
 
@@ -135,7 +135,7 @@ class StateServerIT {
             JsonNode first = read(store);
 
             assertThat(first.path("rows")).hasSize(4);
-            assertThat(read(store + "?next=" + first.path("next").asText()).path("rows"))
+            assertThat(read(store + "?next=" + first.path("next").asString()).path("rows"))
                     .hasSize(2);
         }
     }
@@ -155,16 +155,16 @@ class StateServerIT {
             JsonNode page = get("/stores/counts?limit=12" + next, 200);
             rows += page.path("rows").size();
             pages++;
-            next = page.has("next") ? "&next=" + page.path("next").asText() : null;
+            next = page.has("next") ? "&next=" + page.path("next").asString() : null;
         }
         assertThat(rows).isEqualTo(50);
         assertThat(pages).isEqualTo(5);
         assertThat(get("/stores/counts?from=sensor%204&to=sensor%2042", 200).path("rows"))
                 // The keys 4, 40, 41 and 42.
                 .hasSize(4);
-        assertThat(get("/stores/counts?limit=0", 400).path("error").asText())
+        assertThat(get("/stores/counts?limit=0", 400).path("error").asString())
                 .isEqualTo("limit=0: expected a number from 1 to 10000");
-        assertThat(get("/stores/counts?page=2", 400).path("error").asText()).startsWith("Unknown parameter page");
+        assertThat(get("/stores/counts?page=2", 400).path("error").asString()).startsWith("Unknown parameter page");
     }
 
     @Test
@@ -188,13 +188,13 @@ class StateServerIT {
     @Test
     void applicationIsDescribed() throws Exception {
         JsonNode found = get("/", 200);
-        assertThat(found.path("application.id").asText()).isEqualTo("sensors");
+        assertThat(found.path("application.id").asString()).isEqualTo("sensors");
         assertThat(found.path("stores")).hasSize(4);
         assertThat(send("GET", "/topology").body()).startsWith("<svg");
         assertThat(send("GET", "/topology?format=text").body()).startsWith("Topologies:");
-        assertThat(get("/stores/nothing", 404).path("error").asText())
+        assertThat(get("/stores/nothing", 404).path("error").asString())
                 .isEqualTo("There is no store nothing. The stores are [by-number, counts, sessions, windows]");
-        assertThat(get("/elsewhere", 404).path("error").asText()).contains("/stores/STORE/KEY");
+        assertThat(get("/elsewhere", 404).path("error").asString()).contains("/stores/STORE/KEY");
         assertThat(send("DELETE", "/stores/counts/a").statusCode()).isEqualTo(405);
     }
 

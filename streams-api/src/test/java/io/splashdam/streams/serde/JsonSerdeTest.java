@@ -12,8 +12,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +32,8 @@ import java.util.Random;
 import java.util.Set;
 import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
 
 /** Verifies that JSON is read with the values that were written, or refused. */
 class JsonSerdeTest {
@@ -120,7 +120,10 @@ class JsonSerdeTest {
 
     @Test
     void listOfUnwrappedSetsKeepsItsOrderInAKey() {
-        var mapper = JsonSerde.newMapper().enable(SerializationFeature.WRITE_SINGLE_ELEM_ARRAYS_UNWRAPPED);
+        var mapper = JsonSerde.newMapper()
+                .rebuild()
+                .enable(SerializationFeature.WRITE_SINGLE_ELEM_ARRAYS_UNWRAPPED)
+                .build();
         var keys = JsonSerde.of(Object.class, mapper).forKeys().serializer();
 
         assertThat(keys.serialize("t", List.of(Set.of(9), Set.of(1))))
@@ -199,6 +202,13 @@ class JsonSerdeTest {
         refused(Shape.class, "{'type':'circle'}", "the primitive field radius is missing");
 
         assertThat(read(Renamed.class, "{'place':'a','total':2}")).isEqualTo(new Renamed("a", 2));
+    }
+
+    record Flattened(@JsonUnwrapped Sum sum) {}
+
+    @Test
+    void aMissingPrimitiveOfAnUnwrappedRecordIsRefused() {
+        refused(Flattened.class, "{'place':'a'}", "a primitive field is empty or null");
     }
 
     @Test

@@ -9,8 +9,6 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.serde.RoundTripTest.Nested;
 import io.splashdam.streams.serde.RoundTripTest.Primitives;
@@ -24,6 +22,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares the shortcuts of {@link JsonSerde#of(Class)} with Jackson's general code, which a given mapper uses. */
 class RecordReaderTest {

@@ -1,6 +1,5 @@
 package io.splashdam.shell;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
+import tools.jackson.core.JacksonException;
 
 /** Lists the formats in which the bytes of keys and values are printed and parsed. Stateless. */
 public enum ByteFormat implements Notation {
@@ -72,7 +72,7 @@ public enum ByteFormat implements Notation {
         public Object value(byte[] bytes) {
             try {
                 return Json.read(string(bytes));
-            } catch (JsonProcessingException e) {
+            } catch (JacksonException e) {
                 throw mismatch(bytes);
             }
         }

@@ -50,7 +50,7 @@ public final class ConsoleOptions {
                 "--console",
                 start,
                 response -> response.statusCode() == UNAVAILABLE,
-                body -> body.path("error").asText());
+                body -> body.path("error").asString(""));
         return new RestApi(
                         console,
                         address,

@@ -1,13 +1,13 @@
 package io.splashdam.shell;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the JSON files of Kafka's tools, which have the form {@code {"version": 1, "partitions": [{"topic": "t", "partition":
@@ -20,11 +20,11 @@ public record PartitionsFile(Path file, String example) {
     public Map<TopicPartition, JsonNode> partitions() {
         Map<TopicPartition, JsonNode> entries = new TreeMap<>(TopicOffsets.BY_NAME);
         for (JsonNode entry : array("partitions")) {
-            if (!entry.path("topic").isTextual() || !entry.path("partition").isInt()) {
+            if (!entry.path("topic").isString() || !entry.path("partition").isInt()) {
                 throw invalid("topic or partition is missing in " + entry);
             }
             var partition = new TopicPartition(
-                    entry.path("topic").asText(), entry.path("partition").asInt());
+                    entry.path("topic").asString(""), entry.path("partition").asInt(0));
             if (entries.put(partition, entry) != null) {
                 throw CommandFailure.usage(file + " contains " + partition + " twice", "remove one of the entries");
             }
@@ -52,7 +52,7 @@ public record PartitionsFile(Path file, String example) {
     private JsonNode read() {
         try {
             return Json.read(Files.readString(file));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw CommandFailure.usage(
                     file + " is not valid JSON (" + e.getOriginalMessage() + ")", "write " + example);
         } catch (IOException e) {

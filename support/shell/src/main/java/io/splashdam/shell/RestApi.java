@@ -1,8 +1,5 @@
 package io.splashdam.shell;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.splashdam.http.HttpSender;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -24,6 +21,9 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.security.JaasContext;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Sends requests to a JSON API, and turns its errors into failures of the command. Owned by one thread. */
 public final class RestApi {
@@ -182,7 +182,7 @@ public final class RestApi {
         JsonNode body;
         try {
             body = Json.read(response.body());
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new CommandFailure(
                     ExitCode.FAILED,
                     base + " does not respond like a " + server.name + " (status " + status + ")",

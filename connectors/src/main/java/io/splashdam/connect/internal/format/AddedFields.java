@@ -2,16 +2,15 @@ package io.splashdam.connect.internal.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.splashdam.connect.internal.parse.JsonTokens;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Adds fields to JSON values, and keeps the text of everything else. Immutable. With the field {@code type}:
@@ -56,7 +55,7 @@ public final class AddedFields {
     }
 
     /** Returns an object with these fields and the content of a valid JSON value. */
-    String addTo(String value) throws IOException {
+    String addTo(String value) {
         String object = value.startsWith("{") ? value : "{\"data\":" + value + "}";
         List<Field> own = fieldsOf(object);
         Set<String> usedNames = new HashSet<>(names);
@@ -80,11 +79,11 @@ public final class AddedFields {
         return prefix;
     }
 
-    private static List<Field> fieldsOf(String object) throws IOException {
+    private static List<Field> fieldsOf(String object) {
         List<Field> fields = new ArrayList<>();
         try (JsonParser parser = JsonTokens.parserOf(object)) {
             parser.nextToken();
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                 fields.add(new Field(name, (int) parser.currentTokenLocation().getCharOffset()));
                 parser.nextToken();
                 parser.skipChildren();

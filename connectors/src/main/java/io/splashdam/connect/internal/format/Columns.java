@@ -3,7 +3,6 @@ package io.splashdam.connect.internal.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.core.JsonToken;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonToken;
 
 /**
  * The columns that all files of a directory share (docs/internals/design/files.md). Immutable.

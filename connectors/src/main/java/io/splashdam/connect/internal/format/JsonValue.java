@@ -2,20 +2,12 @@ package io.splashdam.connect.internal.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.internal.parse.StrictText;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.values.InstantText;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.DateTimeException;
@@ -30,6 +22,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * The value of a field of a JSON object.
@@ -39,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 record JsonValue(JsonToken token, String text) {
     static final JsonValue NULL = new JsonValue(JsonToken.VALUE_NULL, "null");
 
-    private static final JsonFactory JSON = JsonFactory.builder()
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,999})(\\.\\d{1,999})?([eE][-+]?\\d{1,4})?");
@@ -48,14 +47,14 @@ record JsonValue(JsonToken token, String text) {
     static Map<String, JsonValue> fieldsOf(byte[] object) throws BadFormat {
         String json = StrictText.decodeUtf8(object, BadFormat::new);
         Map<String, JsonValue> fields = new LinkedHashMap<>();
-        try (JsonParser in = JSON.createParser(json)) {
+        try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), json)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadFormat("is not a JSON object, whose fields could be columns; use format=text"
                         + PipelineRemedies.inJava("FileSink.as"));
             }
-            for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+            for (String name = in.nextName(); name != null; name = in.nextName()) {
                 JsonToken token = in.nextToken();
-                String text = in.getText();
+                String text = in.getString();
                 if (token.isStructStart()) {
                     int start = (int) in.currentTokenLocation().getCharOffset();
                     text = json.substring(
@@ -68,10 +67,8 @@ record JsonValue(JsonToken token, String text) {
                 throw new BadFormat("has text after the end of its JSON object");
             }
             return fields;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new BadFormat("is not JSON: " + e.getOriginalMessage().replaceAll("\\s+", " "));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,9 +1,5 @@
 package io.splashdam.connect.internal.format;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.splashdam.connect.format.JsonLines;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.format.RecordFormat.Parsed;
@@ -11,11 +7,15 @@ import io.splashdam.connect.internal.parse.JsonKeys;
 import io.splashdam.connect.internal.parse.JsonText;
 import io.splashdam.connect.internal.parse.JsonTokens;
 import io.splashdam.connect.internal.parse.StrictText;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamReadException;
 
 /**
  * Divides a text into JSON values: one value, the elements of an array, or values that follow each other, usually on lines.
@@ -45,20 +45,20 @@ public record JsonValues(@Nullable String key, AddedFields added) {
                 records.add(recordAt(parser, text, records.size() + 1));
             }
             return records;
-        } catch (JsonParseException e) {
-            JsonLocation place = e.getLocation();
+        } catch (StreamReadException e) {
+            TokenStreamLocation place = e.getLocation();
             throw new BadFormat("not JSON, line " + place.getLineNr() + " column " + place.getColumnNr() + ": "
                     + e.getOriginalMessage().lines().findFirst().orElse(""));
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new BadFormat("record " + (records.size() + 1) + " exceeds a limit of the JSON parser: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
     }
 
     /** Moves to the first token of the next record, past the brackets of an outermost array. Returns false at the end. */
-    private static boolean nextRecord(JsonParser parser) throws IOException {
+    private static boolean nextRecord(JsonParser parser) {
         while (true) {
-            boolean isOutermost = parser.getParsingContext().inRoot();
+            boolean isOutermost = parser.streamReadContext().inRoot();
             JsonToken token = parser.nextToken();
             boolean isBracket = token == (isOutermost ? JsonToken.START_ARRAY : JsonToken.END_ARRAY);
             if (!isBracket) {
@@ -67,7 +67,7 @@ public record JsonValues(@Nullable String key, AddedFields added) {
         }
     }
 
-    private Parsed recordAt(JsonParser parser, String text, int number) throws IOException, BadFormat {
+    private Parsed recordAt(JsonParser parser, String text, int number) throws BadFormat {
         int from = (int) parser.currentTokenLocation().getCharOffset();
         byte[] found = null;
         if (parser.hasToken(JsonToken.START_OBJECT)) {
@@ -86,7 +86,7 @@ public record JsonValues(@Nullable String key, AddedFields added) {
         return new Parsed(found, JsonText.compact(value.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private byte @Nullable [] keyOf(String object) throws IOException, BadFormat {
+    private byte @Nullable [] keyOf(String object) throws BadFormat {
         try (JsonParser parser = JsonTokens.parserOf(object)) {
             parser.nextToken();
             return JsonKeys.find(parser, object, key, BadFormat::new);

@@ -2,8 +2,6 @@ package io.splashdam.connect.internal.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.splashdam.connect.format.FileFormat;
 import io.splashdam.connect.format.RecordFormat.BadFormat;
 import io.splashdam.connect.format.RecordFormat.Parsed;
@@ -12,7 +10,6 @@ import io.splashdam.connect.internal.parse.JsonTokens;
 import io.splashdam.connect.internal.parse.Keys;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.serde.FieldNames;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -21,6 +18,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Adds the fields that the path of a file gives to its records, such as {@code region} for {@code region=north/a.csv}. Immutable. */
 public final class PathFields {
@@ -113,18 +113,18 @@ public final class PathFields {
             while (parser.nextValue() != JsonToken.END_OBJECT) {
                 String text = texts.get(parser.currentName());
                 if (text != null) {
-                    own.put(parser.currentName(), parser.hasToken(JsonToken.VALUE_NULL) ? NULL : parser.getText());
+                    own.put(parser.currentName(), parser.hasToken(JsonToken.VALUE_NULL) ? NULL : parser.getString());
                 }
                 if (text != null && !valueOf(text).equals(valueOf(own.getOrDefault(parser.currentName(), NULL)))) {
                     throw new BadFormat(
-                            "has " + parser.currentName() + "=" + parser.getText() + ", but its path gives " + text
+                            "has " + parser.currentName() + "=" + parser.getString() + ", but its path gives " + text
                                     + "; set hive.partitioning=false, or another filename.field"
                                     + PipelineRemedies.inJava("withHivePartitioning, withFileNameField"));
                 }
                 parser.skipChildren();
             }
             return own;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new BadFormat("exceeds a limit of the JSON parser: " + e.getMessage());
         }
     }

@@ -2,7 +2,6 @@ package io.splashdam.connect.internal.parse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -15,6 +14,7 @@ import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Holds the names of the columns of a file, and their JSON. Converts a record of {@code CsvLines} without decoding it, if its fields are

@@ -1,13 +1,14 @@
 package io.splashdam.connect.internal.parse;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.async.ByteArrayFeeder;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.async.ByteArrayFeeder;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /**
  * Finds the ends of the objects of a JSON array without parsing them. It needs no state, so reading can continue after any
@@ -23,7 +24,7 @@ public final class JsonElements {
     /** The characters of numbers, {@code null}, {@code true} and {@code false}, and those between them. */
     private static final String IN_SCALARS = "0123456789+-.E \tnulltruefalse";
 
-    private static final JsonFactory JSON = JsonFactory.builder()
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .build();
 
@@ -95,14 +96,14 @@ public final class JsonElements {
         for (int i = 0; i < ascii.length; i++) {
             ascii[i] = ascii[i] < 0 ? (byte) '?' : ascii[i];
         }
-        try (JsonParser parser = JSON.createNonBlockingByteArrayParser()) {
-            ((ByteArrayFeeder) parser.getNonBlockingInputFeeder()).feedInput(ascii, 0, ascii.length);
+        try (JsonParser parser = JSON.createNonBlockingByteArrayParser(ObjectReadContext.empty())) {
+            ((ByteArrayFeeder) parser.nonBlockingInputFeeder()).feedInput(ascii, 0, ascii.length);
             while (parser.nextToken() != JsonToken.NOT_AVAILABLE
-                    && !parser.getParsingContext().inRoot()) {
+                    && !parser.streamReadContext().inRoot()) {
                 // The parser checks each token.
             }
             return true;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             return false;
         }
     }

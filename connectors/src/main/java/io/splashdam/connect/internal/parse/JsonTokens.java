@@ -1,30 +1,30 @@
 package io.splashdam.connect.internal.parse;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads the tokens of a JSON text. Pure. */
 public final class JsonTokens {
     /** Otherwise the factory would keep the field names that clients have sent. */
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .build();
 
     private JsonTokens() {}
 
-    public static JsonParser parserOf(String text) throws IOException {
-        return JSON.createParser(text.toCharArray());
+    public static JsonParser parserOf(String text) {
+        return JSON.createParser(ObjectReadContext.empty(), text.toCharArray());
     }
 
     /** Returns the names of the fields of an object, in their order. */
-    public static List<String> namesOf(String object) throws IOException {
+    public static List<String> namesOf(String object) {
         List<String> names = new ArrayList<>();
         try (JsonParser parser = parserOf(object)) {
             parser.nextToken();
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
                 names.add(name);
                 parser.nextToken();
                 parser.skipChildren();

@@ -2,9 +2,9 @@ package io.splashdam.connect.internal.parse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParser;
-import java.io.IOException;
 import java.util.Objects;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 
 /**
  * Finds the bounds of the fields of a JSON object, without converting them. It does not validate the object, but it ends for any
@@ -118,8 +118,8 @@ public final class ObjectFields {
             return text;
         }
         try (JsonParser parser = JsonTokens.parserOf('"' + text + '"')) {
-            return Objects.requireNonNull(parser.nextTextValue());
-        } catch (IOException notJson) {
+            return Objects.requireNonNull(parser.nextStringValue());
+        } catch (JacksonException notJson) {
             return text;
         }
     }

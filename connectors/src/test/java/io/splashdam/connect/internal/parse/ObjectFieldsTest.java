@@ -3,8 +3,6 @@ package io.splashdam.connect.internal.parse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +13,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ObjectFieldsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,10 +35,10 @@ class ObjectFieldsTest {
                 JsonNode value = expected.get(fields.name());
                 names.add(fields.name());
                 assertThat((Object)
-                                (value.isTextual() ? JSON.valueToTree(fields.value()) : JSON.readTree(fields.value())))
+                                (value.isString() ? JSON.valueToTree(fields.value()) : JSON.readTree(fields.value())))
                         .as("seed " + seed)
                         .isEqualTo(value);
-                assertThat(fields.isEmpty()).isEqualTo(value.isNull() || "".equals(value.textValue()));
+                assertThat(fields.isEmpty()).isEqualTo(value.isNull() || "".equals(value.stringValue(null)));
             }
             assertThat(names).as("seed " + seed).containsExactlyElementsOf(object.keySet());
         }

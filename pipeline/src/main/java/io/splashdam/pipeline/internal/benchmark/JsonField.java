@@ -2,13 +2,14 @@ package io.splashdam.pipeline.internal.benchmark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Locates a text or a number in a JSON value.
@@ -19,30 +20,31 @@ import org.jspecify.annotations.Nullable;
  * @param text these bytes, in which escapes are not resolved
  */
 record JsonField(String name, int from, int to, String text, boolean isQuoted) {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactory.builderWithJackson2Defaults().build();
 
     /** Returns the fields in their order, or none if the value is not a JSON object. */
     static List<JsonField> allOf(byte @Nullable [] value) {
         if (value == null || value.length == 0 || value[0] == 0) {
             return List.of();
         }
-        try (JsonParser parser = JSON.createParser(value)) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), value)) {
             return parser.nextToken() == JsonToken.START_OBJECT ? read(parser, value) : List.of();
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             return List.of();
         }
     }
 
-    private static List<JsonField> read(JsonParser parser, byte[] value) throws IOException {
+    private static List<JsonField> read(JsonParser parser, byte[] value) {
         List<JsonField> fields = new ArrayList<>();
         for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
             boolean isQuoted = token == JsonToken.VALUE_STRING;
             if (isQuoted || token.isNumeric()) {
                 int from = (int) parser.currentTokenLocation().getByteOffset() + (isQuoted ? 1 : 0);
                 // This call also moves the parser behind the closing quote.
-                int length = parser.getText().length();
+                int length = parser.getString().length();
                 int to = isQuoted ? (int) parser.currentLocation().getByteOffset() - 1 : from + length;
-                String pointer = parser.getParsingContext().pathAsPointer().toString();
+                String pointer = parser.streamReadContext().pathAsPointer().toString();
                 String name = pointer.substring(1)
                         .replace('/', '.')
                         .replace("~1", "/")

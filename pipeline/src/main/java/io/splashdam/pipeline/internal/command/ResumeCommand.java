@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.internal.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.failure.Printable;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ConsoleOptions;
@@ -19,6 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** Implements {@code resume}, for the tool and for programs. The console of any process of the pipeline does the work. */
 @Command(
@@ -61,13 +61,13 @@ public final class ResumeCommand implements Runnable {
     record Row(String pipeline, String part, String process, String record, String deadLetterTopic, String cause) {
         static Row of(JsonNode pause) {
             return new Row(
-                    pause.path("pipeline").asText(),
-                    pause.path("part").asText(),
-                    pause.path("process").asText(),
-                    pause.path("record").asText(),
-                    pause.path("deadLetterTopic").asText(),
+                    pause.path("pipeline").asString(""),
+                    pause.path("part").asString(""),
+                    pause.path("process").asString(""),
+                    pause.path("record").asString(""),
+                    pause.path("deadLetterTopic").asString(""),
                     // Whoever can write a record chooses a part of this text.
-                    Printable.line(pause.path("cause").asText()));
+                    Printable.line(pause.path("cause").asString("")));
         }
     }
 

@@ -98,7 +98,8 @@ final class PlainValues {
         while (!Modifier.isPublic(type.getModifiers()) || isGenerated(type)) {
             type = Objects.requireNonNullElse(type.getSuperclass(), Object.class);
         }
-        return type.getName();
+        // Each JsonSerde has a mapper, readers and a writer. Stored fingerprints have their names of Jackson 2.
+        return type.getName().replaceFirst("^tools[.]jackson[.]", "com.fasterxml.jackson.");
     }
 
     /** Returns true for lambdas and proxies. */

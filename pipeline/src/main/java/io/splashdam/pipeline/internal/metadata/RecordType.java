@@ -1,10 +1,11 @@
 package io.splashdam.pipeline.internal.metadata;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.pipeline.PipelineException;
 import java.util.function.Function;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Describes one type of a pipeline's own records. A record has the key {@code TYPE/NAME}. docs/internals/formats.md lists the
@@ -22,8 +23,9 @@ public record RecordType<T>(String id, int partition, Function<T, String> encode
     /** The name of the record, if a pipeline has at most one of a type. */
     public static final String SINGLE = "";
 
-    private static final ObjectMapper JSON =
-            new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    private static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .build();
 
     /** Returns a type that is stored as JSON, so that the names of the components are part of the format. */
     public static <T extends Record> RecordType<T> of(String id, Class<T> type) {
@@ -42,7 +44,7 @@ public record RecordType<T>(String id, int partition, Function<T, String> encode
     private static <T> T parse(String json, Class<T> type) {
         try {
             return JSON.readValue(json, type);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,
                     "the pipeline has the unknown record " + json + "; use the version of Splashdam that wrote it",

@@ -1,7 +1,5 @@
 package io.splashdam.pipeline.internal.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.splashdam.pipeline.internal.pause.SkipLog;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.FailedRecord;
@@ -11,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts the entries of {@code ID-splashdam-provenance}, and writes nothing. Immutable.
@@ -39,7 +39,7 @@ record FormerProvenance(Map<String, String> entries) {
                 .filter(entry ->
                         !entry.getKey().startsWith(REPLACE) && !entry.getKey().startsWith(SKIP))
                 .flatMap(entry -> Json.parse(entry.getValue()).path(list).valueStream())
-                .filter(each -> each.asText().equals(topic))
+                .filter(each -> each.asString("").equals(topic))
                 .count();
     }
 
@@ -71,13 +71,14 @@ record FormerProvenance(Map<String, String> entries) {
     /** Changes the provenance of a part, and returns it. The code of applications is hashed in another way now. */
     static ObjectNode convert(String key, ObjectNode part) {
         for (JsonNode reason : part.path("reasons")) {
-            String cause = reason.path("cause").asText();
+            String cause = reason.path("cause").asString("");
             boolean isStale = cause.equals("RESET")
-                    || (cause.equals("CHANGED") && !reason.path("text").asText().endsWith("settings have changed"));
+                    || (cause.equals("CHANGED")
+                            && !reason.path("text").asString("").endsWith("settings have changed"));
             ((ObjectNode) reason).put("cause", isStale ? "STALE" : cause).put("since", "");
         }
         boolean isIncomparable = key.startsWith("application ")
-                || part.path("fingerprint").asText().equals("reset");
+                || part.path("fingerprint").asString("").equals("reset");
         return isIncomparable ? unknown(part) : part;
     }
 

@@ -1,8 +1,8 @@
 package io.splashdam.pipeline.internal.migration;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.splashdam.streams.engine.log.CompactedTopic;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts the manifest of a savepoint of format 1 while it is read. The savepoint itself never changes. */
 public final class FormerSavepoint {

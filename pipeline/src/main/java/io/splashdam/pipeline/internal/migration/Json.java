@@ -1,20 +1,22 @@
 package io.splashdam.pipeline.internal.migration;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.splashdam.pipeline.PipelineException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and writes the JSON of stored records as trees. */
 final class Json {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private Json() {}
 
     static ObjectNode parse(String text) {
         try {
             return MAPPER.readValue(text, ObjectNode.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new PipelineException(
                     PipelineException.Reason.CONFLICT,
                     "the pipeline has the unknown record " + text + "; use the version of Splashdam that wrote it",

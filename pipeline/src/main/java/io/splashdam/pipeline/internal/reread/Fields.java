@@ -1,16 +1,18 @@
 package io.splashdam.pipeline.internal.reread;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.pipeline.connector.SourceRecord;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Splits the values of records into fields. */
 final class Fields {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
 
     private Fields() {}
 
@@ -26,7 +28,7 @@ final class Fields {
                                 fields.put(field.getKey(), field.getValue().toString()));
             }
             return fields;
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             return Map.of();
         }
     }

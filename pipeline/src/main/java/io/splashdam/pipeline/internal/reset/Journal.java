@@ -1,15 +1,16 @@
 package io.splashdam.pipeline.internal.reset;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.splashdam.pipeline.internal.graph.TopicDefinition;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetState;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Holds the changes of topics. It is stored before the first one is made, so that a repetition knows the topics that an
@@ -19,8 +20,9 @@ import java.util.TreeMap;
  * @param emptied the topics that are deleted and created again
  */
 public record Journal(Map<String, Set<String>> deleted, Map<String, Topic> emptied) {
-    public static final ObjectMapper JSON =
-            new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
+    public static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults()
+            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+            .build();
 
     /** Holds what is needed to create a topic again. */
     public record Topic(int partitions, int replicationFactor, Map<String, String> config) {
@@ -53,7 +55,7 @@ public record Journal(Map<String, Set<String>> deleted, Map<String, Topic> empti
     private static Journal parse(String text) {
         try {
             return JSON.readValue(text, Journal.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("Expected the steps of a reset as JSON, but got " + text, e);
         }
     }

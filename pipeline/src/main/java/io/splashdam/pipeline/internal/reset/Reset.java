@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.internal.reset;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Plans and executes a reset. Each step can be repeated.
@@ -168,7 +168,7 @@ final class Reset {
 
     /** The keys of Kafka Connect's offsets are JSON arrays that begin with the name of the connector. */
     private void deleteOffsets(PluginDefinition source) {
-        String prefix = "[" + new TextNode(source.connector()) + ",";
+        String prefix = "[" + new StringNode(source.connector()) + ",";
         Stream.of(
                         PluginDefinition.groupOfWorkers(source.pipeline()) + "-offsets",
                         source.config().getOrDefault("offsets.storage.topic", ""))

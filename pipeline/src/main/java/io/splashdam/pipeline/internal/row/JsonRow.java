@@ -1,11 +1,6 @@
 package io.splashdam.pipeline.internal.row;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +10,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads the fields of a JSON object that the sink writes to columns. Immutable and thread-safe.
@@ -29,7 +30,7 @@ public final class JsonRow {
     public static final String CLASS_FIELD = SerdeFormat.CLASS_FIELD;
 
     /** Has no limits for single values, because the size of a record is already limited. */
-    private static final JsonFactory JSON = JsonFactory.builder()
+    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNumberLength(Integer.MAX_VALUE)
                     .maxStringLength(Integer.MAX_VALUE)
@@ -114,17 +115,17 @@ public final class JsonRow {
         if (value.length > 0 && value[0] == 0) {
             throw new BadRowException(NO_OBJECT + "; if it has a schema, set schema.registry.url for the pipeline");
         }
-        try (JsonParser in = JSON.createParser(value)) {
+        try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), value)) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadRowException(NO_OBJECT);
             }
-            while (in.nextToken() == JsonToken.FIELD_NAME) {
+            while (in.nextToken() == JsonToken.PROPERTY_NAME) {
                 visitor.visit(in.currentName(), value(in, in.nextToken(), value));
             }
             if (in.nextToken() != null) {
                 throw new BadRowException("the value has more text after its JSON object");
             }
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new BadRowException(NO_OBJECT);
         }
     }
@@ -133,13 +134,13 @@ public final class JsonRow {
     public static List<@Nullable Object> elements(Nested array) throws BadRowException {
         byte[] bytes = array.text().getBytes(StandardCharsets.UTF_8);
         List<@Nullable Object> elements = new ArrayList<>();
-        try (JsonParser in = JSON.createParser(bytes)) {
+        try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), bytes)) {
             in.nextToken();
             while (in.nextToken() != JsonToken.END_ARRAY) {
                 elements.add(value(in, in.currentToken(), bytes));
             }
             return elements;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("Expected an array that has been parsed before, but it is " + array, e);
         }
     }
@@ -158,8 +159,7 @@ public final class JsonRow {
         return index != null ? index : indexesWithoutUnderscores.getOrDefault(withoutUnderscores(lowerCase), -1);
     }
 
-    private static @Nullable Object value(JsonParser in, JsonToken token, byte[] object)
-            throws IOException, BadRowException {
+    private static @Nullable Object value(JsonParser in, JsonToken token, byte[] object) throws BadRowException {
         if (token == JsonToken.VALUE_NULL) {
             return null;
         }
@@ -171,9 +171,9 @@ public final class JsonRow {
             return new Nested(new String(object, start, end - start, StandardCharsets.UTF_8));
         }
         if (token != JsonToken.VALUE_STRING) {
-            return new Literal(in.getText());
+            return new Literal(in.getString());
         }
-        String text = in.getText();
+        String text = in.getString();
         if (hasUnpairedSurrogate(text)) {
             // JDBC drivers would replace it with a question mark without reporting an error.
             throw new BadRowException("the text of " + in.currentName() + " contains an unpaired surrogate");

@@ -2,7 +2,6 @@ package io.splashdam.pipeline.internal.row;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.connector.SinkRecord;
@@ -17,6 +16,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /**
  * Converts the keys of a topic to the texts that name rows (docs/internals/design/serialization.md): the JSON
@@ -134,7 +134,7 @@ public final class KeyTypes {
     static String contentOf(String json) {
         try {
             return json.startsWith("\"") ? SerdeFormat.DEFAULT_MAPPER.readValue(json, String.class) : json;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return json;
         }
     }

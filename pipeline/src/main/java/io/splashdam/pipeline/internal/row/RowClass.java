@@ -4,16 +4,6 @@ import static java.util.Map.entry;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonRawValue;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import com.fasterxml.jackson.databind.ser.PropertyWriter;
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.streams.engine.pipeline.SerdeFormat;
@@ -32,6 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.ser.PropertyWriter;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Holds the fields that Jackson writes for a class, with the types of their columns
@@ -79,7 +78,7 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
                 classes.addAll(of(permitted, mapper));
             }
         }
-        JsonSerializer<?> serializer = serializer(mapper, mapper.constructType(written));
+        ValueSerializer<?> serializer = serializer(mapper, mapper.constructType(written));
         if (serializer != null && serializer.properties().hasNext()) {
             List<String> names = new ArrayList<>();
             Map<String, Field> typed = new LinkedHashMap<>();
@@ -98,7 +97,7 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
         }
         JavaType declared = property.getType();
         JavaType content = declared.hasRawClass(Optional.class) ? declared.containedTypeOrUnknown(0) : declared;
-        JsonFormat.Value format = property.findPropertyFormat(mapper.getSerializationConfig(), content.getRawClass());
+        JsonFormat.Value format = property.findPropertyFormat(mapper.serializationConfig(), content.getRawClass());
         boolean hasFormat = !format.equals(JsonFormat.Value.empty());
         if (hasFormat && !isTime(content.getRawClass())) {
             return Optional.empty();
@@ -109,9 +108,11 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
 
     /** A database would read {@code 01/02/2026}, or a time without a zone, by its own rules. It therefore gets ISO 8601. */
     private static ObjectReader timeReader(JavaType type, JsonFormat.Value format) {
-        ObjectMapper mapper = JsonSerde.newMapper();
-        mapper.configOverride(type.getRawClass()).setFormat(format);
-        return mapper.readerFor(type);
+        return JsonSerde.newMapper()
+                .rebuild()
+                .withConfigOverride(type.getRawClass(), rules -> rules.setFormat(format))
+                .build()
+                .readerFor(type);
     }
 
     private static boolean isTime(Class<?> type) {
@@ -120,8 +121,8 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
 
     /** Returns the type of the column for a class. It is absent if the class does not decide the JSON. */
     static Optional<FieldType> typeOf(JavaType type, ObjectMapper mapper) {
-        JsonSerializer<?> used = serializer(mapper, type);
-        JsonSerializer<?> usual = serializer(SerdeFormat.DEFAULT_MAPPER, type);
+        ValueSerializer<?> used = serializer(mapper, type);
+        ValueSerializer<?> usual = serializer(SerdeFormat.DEFAULT_MAPPER, type);
         // A mapper of the application may write a time as a number, for example.
         if (used == null || usual == null || used.getClass() != usual.getClass()) {
             return Optional.empty();
@@ -139,10 +140,10 @@ record RowClass(Class<?> type, List<String> names, Map<String, Field> typed) {
     }
 
     /** Returns null for a class that cannot be written, of which a topic then has no values. */
-    private static @Nullable JsonSerializer<?> serializer(ObjectMapper mapper, JavaType type) {
+    private static @Nullable ValueSerializer<?> serializer(ObjectMapper mapper, JavaType type) {
         try {
-            return mapper.getSerializerProviderInstance().findValueSerializer(type);
-        } catch (JsonMappingException | RuntimeException e) {
+            return mapper._serializationContext().findValueSerializer(type);
+        } catch (RuntimeException e) {
             return null;
         }
     }

@@ -2,8 +2,6 @@ package io.splashdam.pipeline.internal.row;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.internal.row.JsonRow.Literal;
@@ -22,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Gives the JSON objects of a topic the types of their class (docs/internals/design/databases.md). Owned by the thread
@@ -209,7 +209,7 @@ public final class RowTypes {
             return read instanceof byte[] bytes
                     ? "\\x" + HexFormat.of().formatHex(bytes)
                     : new Literal(field.writer().writeValueAsString(read));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             String shown = json.length() <= MAX_CHARS_SHOWN ? json : json.substring(0, MAX_CHARS_SHOWN) + "…";
             throw new BadRowException("the field " + name + " has " + shown + ", which is no "
                     + field.javaType().getRawClass().getSimpleName()

@@ -3,7 +3,6 @@ package io.splashdam.pipeline.internal.task;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.RowSink.RowFields;
 import io.splashdam.pipeline.connector.SinkRecord;
@@ -24,6 +23,7 @@ import java.util.StringJoiner;
 import java.util.function.Predicate;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /** Finds the row of a record, and the fields that the record writes. Owned by the thread of the {@link SinkTask}. */
 final class RowParser {
@@ -173,7 +173,7 @@ final class RowParser {
     }
 
     private static String quoted(String text) {
-        return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+        return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
     }
 
     /** Returns true if a key consists of the fields that name the row of a value, or of some of them. All records of the row then have it. */

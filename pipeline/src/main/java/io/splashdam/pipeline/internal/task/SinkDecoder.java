@@ -2,9 +2,6 @@ package io.splashdam.pipeline.internal.task;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.connector.FieldType;
@@ -34,13 +31,18 @@ import java.util.function.Function;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Passes records to a sink, with JSON in place of what has a schema, and with the types of their schema or class. The
  * optional jars of the schemas are loaded for the first record with a schema. Used by the thread of a task.
  */
 public final class SinkDecoder {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactory.builderWithJackson2Defaults().build();
     private static final int MAX_CACHED_TYPES = 1000;
 
     private final Decoding decoding;
@@ -189,8 +191,8 @@ public final class SinkDecoder {
     }
 
     private static String withoutQuotes(String json) throws IOException {
-        try (JsonParser key = JSON.createParser(json)) {
-            return key.nextToken() == JsonToken.VALUE_STRING ? key.getText() : json;
+        try (JsonParser key = JSON.createParser(ObjectReadContext.empty(), json)) {
+            return key.nextToken() == JsonToken.VALUE_STRING ? key.getString() : json;
         }
     }
 }

@@ -2,8 +2,6 @@ package io.splashdam.pipeline.internal.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.internal.reset.SavedStateFixture;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -20,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs pipelines with {@code --look}. The topic {@code in} gets a record for each of the keys k0 to k23. */
 class LookIT extends SavedStateFixture {
@@ -66,11 +66,11 @@ class LookIT extends SavedStateFixture {
         List<JsonNode> entries = entries(run(program, 0, "--look", "counts", "--close-windows", "-o", "json"));
 
         assertThat(entries).anySatisfy(entry -> {
-            assertThat(entry.get("reason").asText()).isEqualTo("null_key");
-            assertThat(entry.at("/input/origin").asText()).isEqualTo("in-0@0");
+            assertThat(entry.get("reason").asString()).isEqualTo("null_key");
+            assertThat(entry.at("/input/origin").asString()).isEqualTo("in-0@0");
         });
         assertThat(entries).anySatisfy(entry -> {
-            assertThat(entry.at("/outputs/0/key").asText()).isEqualTo("a");
+            assertThat(entry.at("/outputs/0/key").asString()).isEqualTo("a");
             assertThat(entry.at("/outputs/0/window/end_ms").asLong()).isEqualTo(60_000);
         });
     }
@@ -113,7 +113,7 @@ class LookIT extends SavedStateFixture {
                 .hasSize(2)
                 .allSatisfy(entry -> {
                     assertThat(entry.hasNonNull("input")).isFalse();
-                    assertThat(entry.get("reason").asText()).isEqualTo("kept_no_partner");
+                    assertThat(entry.get("reason").asString()).isEqualTo("kept_no_partner");
                 });
     }
 
@@ -136,8 +136,9 @@ class LookIT extends SavedStateFixture {
     }
 
     private static String outcome(JsonNode entry) {
-        return entry.at("/input/key").asText() + " " + entry.at("/input/value").asText() + " "
-                + entry.at("/outputs/0/value").asText() + entry.get("reason").asText();
+        return entry.at("/input/key").asString() + " "
+                + entry.at("/input/value").asString() + " "
+                + entry.at("/outputs/0/value").asString() + entry.get("reason").asString();
     }
 
     /** The last line is the summary. */

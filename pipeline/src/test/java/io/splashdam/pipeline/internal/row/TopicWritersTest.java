@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.streams.StreamsBuilder;
@@ -20,6 +17,9 @@ import java.util.Map;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 class TopicWritersTest {
     record Sum(String city, long cents) {}
@@ -77,8 +77,10 @@ class TopicWritersTest {
     @Test
     void aMapperOfTheApplicationNamesTheFieldsAndItsOwnFormatsHaveNoType() {
         var mapper = JsonSerde.newMapper()
-                .setPropertyNamingStrategy(PropertyNamingStrategies.UPPER_SNAKE_CASE)
-                .registerModule(new SimpleModule().addSerializer(long.class, ToStringSerializer.instance));
+                .rebuild()
+                .propertyNamingStrategy(PropertyNamingStrategies.UPPER_SNAKE_CASE)
+                .addModule(new SimpleModule().addSerializer(long.class, ToStringSerializer.instance))
+                .build();
 
         RowTypes types =
                 writers(new StreamsBuilder(), JsonSerde.of(Sum.class, mapper)).valueTypes(Sum.class);

@@ -1,7 +1,5 @@
 package io.splashdam.schemas.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.splashdam.schemas.client.SchemaVersion.Reference;
 import io.splashdam.schemas.format.InvalidSchemaException;
 import io.splashdam.schemas.format.ParsedSchema;
@@ -20,6 +18,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Reads and registers schemas. Each method throws {@link RegistryRefusal} for a final error, and {@link
@@ -152,9 +152,9 @@ public final class RegistryClient implements Registry {
         for (int offset = 0; ; offset += PAGE_SIZE) {
             JsonNode page = find("GET", "/schemas?limit=" + PAGE_SIZE + "&offset=" + offset, null);
             page.valueStream()
-                    .filter(each -> each.path("schemaType").asText("AVRO").equals(type.name()))
-                    .filter(each -> each.path("schema").asText().contains(word))
-                    .forEach(each -> ids.add(each.path("id").asInt()));
+                    .filter(each -> each.path("schemaType").asString("AVRO").equals(type.name()))
+                    .filter(each -> each.path("schema").asString("").contains(word))
+                    .forEach(each -> ids.add(each.path("id").asInt(0)));
             if (page.size() != PAGE_SIZE) {
                 return ids;
             }

@@ -2,10 +2,6 @@ package io.splashdam.schemas.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.splashdam.http.HttpSender;
 import java.io.IOException;
 import java.net.URI;
@@ -28,10 +24,15 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
 
 /** Sends requests to the URLs of a registry in turn, until one of them gives a final response. */
 final class RegistryHttp {
-    static final ObjectMapper JSON = new ObjectMapper();
+    static final ObjectMapper JSON = JsonMapper.builderWithJackson2Defaults().build();
 
     private static final Logger log = LoggerFactory.getLogger(RegistryClient.class);
     private static final String PREFIX = "schema.registry.";
@@ -192,8 +193,8 @@ final class RegistryHttp {
         if (status / 100 == 2 && !body.isMissingNode()) {
             return body;
         }
-        String message = body.path("message").asText();
-        int code = body.path("error_code").asInt();
+        String message = body.path("message").asString("");
+        int code = body.path("error_code").asInt(0);
         // A proxy gives the same statuses without a code, and a wrong path a 404 that does not say what is unknown.
         if (FINAL.contains(status) && code > (status == 404 ? 404 : 0) && code != WRONG_MODE) {
             throw new RegistryRefusal(status, message.isEmpty() ? "Status " + status + " from " + base : message);
@@ -207,7 +208,7 @@ final class RegistryHttp {
     private static JsonNode parse(String body) {
         try {
             return JSON.readTree(body);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return MissingNode.getInstance();
         }
     }

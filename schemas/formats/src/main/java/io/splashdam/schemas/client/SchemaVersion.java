@@ -1,6 +1,5 @@
 package io.splashdam.schemas.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.schemas.format.References;
 import io.splashdam.schemas.format.SchemaType;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** A schema as a registry returns it. Subject, version and id are empty or 0 if the response does not have them. */
 public record SchemaVersion(
@@ -29,20 +29,20 @@ public record SchemaVersion(
         List<Reference> references = new ArrayList<>();
         for (JsonNode each : json.path("references")) {
             references.add(new Reference(
-                    each.path("name").asText(),
-                    each.path("subject").asText(),
-                    each.path("version").asInt()));
+                    each.path("name").asString(""),
+                    each.path("subject").asString(""),
+                    each.path("version").asInt(0)));
         }
-        String type = json.path("schemaType").asText("AVRO");
+        String type = json.path("schemaType").asString("AVRO");
         return new SchemaVersion(
-                json.path("subject").asText(),
-                json.path("version").asInt(),
-                json.path("id").asInt(),
+                json.path("subject").asString(""),
+                json.path("version").asInt(0),
+                json.path("id").asInt(0),
                 Arrays.stream(SchemaType.values())
                         .filter(each -> each.name().equals(type))
                         .findFirst()
                         .orElseThrow(() -> new RegistryRefusal(422, "The schema type " + type + " is not supported")),
-                json.path("schema").asText(),
+                json.path("schema").asString(""),
                 List.copyOf(references),
                 json.path("metadata"),
                 json.path("ruleSet"));
@@ -52,8 +52,8 @@ public record SchemaVersion(
     boolean hasWriteRules() {
         return Stream.of("domainRules", "encodingRules")
                 .flatMap(kind -> ruleSet.path(kind).valueStream())
-                .anyMatch(rule -> !rule.path("disabled").asBoolean()
-                        && !rule.path("mode").asText().equals("READ"));
+                .anyMatch(rule -> !rule.path("disabled").asBoolean(false)
+                        && !rule.path("mode").asString("").equals("READ"));
     }
 
     /** Returns the body of a request that registers, looks up or checks a schema. It may be changed. */

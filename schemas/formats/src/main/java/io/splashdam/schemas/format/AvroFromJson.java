@@ -2,7 +2,6 @@ package io.splashdam.schemas.format;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,8 +18,8 @@ import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.io.Encoder;
 import org.apache.avro.io.EncoderFactory;
-import org.apache.avro.util.internal.Accessor;
 import org.apache.kafka.common.errors.SerializationException;
+import tools.jackson.databind.JsonNode;
 
 /** Encodes JSON in the form of {@link AvroToJson}. A value that fits only one branch of a union need not name it. */
 final class AvroFromJson {
@@ -49,7 +48,7 @@ final class AvroFromJson {
 
     static boolean hasValidDefault(Schema.Field field, Steps steps) {
         try {
-            new AvroFromJson(steps).encode(field.schema(), Accessor.defaultValue(field), true);
+            new AvroFromJson(steps).encode(field.schema(), AvroDefaults.of(field), true);
             return true;
         } catch (SerializationException e) {
             return false;
@@ -67,7 +66,7 @@ final class AvroFromJson {
 
     private void write(Schema type, JsonNode value, Place at) throws IOException {
         FieldPath path = at.path();
-        steps.spend(1L + (value.isTextual() ? value.asText().length() : value.size()));
+        steps.spend(1L + (value.isString() ? value.asString().length() : value.size()));
         switch (type.getType()) {
             case NULL -> path.expect(value.isNull(), "null", value);
             case BOOLEAN -> {
@@ -87,9 +86,9 @@ final class AvroFromJson {
                 out.writeFixed(fixed);
             }
             case ENUM -> {
-                boolean isSymbol = value.isTextual() && type.hasEnumSymbol(value.asText());
+                boolean isSymbol = value.isString() && type.hasEnumSymbol(value.asString());
                 path.expect(isSymbol, "a symbol of " + type.getFullName(), value);
-                out.writeEnum(type.getEnumOrdinal(value.asText()));
+                out.writeEnum(type.getEnumOrdinal(value.asString("")));
             }
             case ARRAY, MAP -> writeItems(type, value, at);
             case RECORD -> writeRecord(type, value, at);
@@ -127,7 +126,7 @@ final class AvroFromJson {
             if (given == null && !field.hasDefaultValue()) {
                 throw path.refuse("is missing, and has no default");
             }
-            write(field.schema(), given == null ? Accessor.defaultValue(field) : given, at.child(path, given == null));
+            write(field.schema(), given == null ? AvroDefaults.of(field) : given, at.child(path, given == null));
         }
     }
 
@@ -137,11 +136,11 @@ final class AvroFromJson {
         steps.spend(branches.size());
         boolean isAmbiguous = !at.isDefault() && AvroToJson.isAmbiguous(union);
         Integer named = isAmbiguous && value.isObject() && value.size() == 1
-                ? union.getIndexNamed(value.fieldNames().next())
+                ? union.getIndexNamed(value.propertyNames().iterator().next())
                 : null;
         if (named != null) {
             out.writeIndex(named);
-            write(branches.get(named), value.elements().next(), at);
+            write(branches.get(named), value.iterator().next(), at);
             return;
         }
         List<String> fitting = new ArrayList<>();
@@ -188,10 +187,10 @@ final class AvroFromJson {
 
     private static long integer(Schema type, JsonNode value, int bits, Place at) {
         AvroTime time = AvroTime.of(type);
-        if (time == null || !value.isTextual() || at.isDefault()) {
+        if (time == null || !value.isString() || at.isDefault()) {
             return Json.integer(value, bits, true, at.path());
         }
-        Long count = time.parse(value.asText());
+        Long count = time.parse(value.asString(""));
         if (count == null || (bits == Integer.SIZE && count != count.intValue())) {
             throw at.path().mismatch("a " + AvroRules.describe(type) + " such as " + time.format(1), value);
         }
@@ -199,7 +198,9 @@ final class AvroFromJson {
     }
 
     private static double floating(JsonNode value, boolean isFloat, Place at) {
-        return at.isDefault() && value.isNumber() ? value.doubleValue() : Json.floating(value, isFloat, at.path());
+        return at.isDefault() && value.isNumber()
+                ? value.numberValue().doubleValue()
+                : Json.floating(value, isFloat, at.path());
     }
 
     private static byte[] bytes(Schema type, JsonNode value, FieldPath path, boolean isDefault) {
@@ -211,14 +212,15 @@ final class AvroFromJson {
             return unscaled(type, decimal, value, path);
         }
         if (AvroToJson.isUuid(type)) {
-            path.expect(value.asText().matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}"), "a UUID", value);
-            return HexFormat.of().parseHex(value.asText().replace("-", ""));
+            path.expect(
+                    value.asString("").matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}"), "a UUID", value);
+            return HexFormat.of().parseHex(value.asString("").replace("-", ""));
         }
         return Json.bytes(value, path);
     }
 
     private static byte[] unscaled(Schema type, LogicalTypes.Decimal decimal, JsonNode value, FieldPath path) {
-        BigDecimal number = value.decimalValue().stripTrailingZeros();
+        BigDecimal number = value.decimalValue(BigDecimal.ZERO).stripTrailingZeros();
         boolean fits = value.isNumber()
                 && number.scale() <= decimal.getScale()
                 && number.setScale(decimal.getScale()).precision() <= decimal.getPrecision();

@@ -1,7 +1,5 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.splashdam.schemas.format.AvroRules.Level;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -29,6 +27,8 @@ import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.util.SchemaResolver;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A schema of Avro. Invalid names and defaults are accepted, because existing registries contain them. Such defaults are refused
@@ -315,8 +315,8 @@ public final class AvroSchema implements ParsedSchema {
 
         private static void limitNamesAndRemoveClasses(JsonNode tree) {
             if (tree instanceof ObjectNode type && type.has("type")) {
-                SchemaType.requireShortName(type.path("namespace").asText().length()
-                        + type.path("name").asText().length());
+                SchemaType.requireShortName(type.path("namespace").asString("").length()
+                        + type.path("name").asString("").length());
                 type.remove(CLASS_PROPERTIES);
             }
             tree.forEach(Parsed::limitNamesAndRemoveClasses);

@@ -1,6 +1,5 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -15,6 +14,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.Decoder;
 import org.apache.avro.io.DecoderFactory;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Prints Avro's binary encoding as JSON. It creates no objects of the schema, and trusts no length in the payload. */
 final class AvroToJson {
@@ -68,7 +68,7 @@ final class AvroToJson {
             case MAP -> {
                 out.writeStartObject();
                 for (long left = in.readMapStart(); left > 0; left = left > 1 ? left - 1 : in.mapNext()) {
-                    out.writeFieldName(readString());
+                    out.writeName(readString());
                     write(type.getValueType());
                 }
                 out.writeEndObject();
@@ -88,7 +88,7 @@ final class AvroToJson {
         }
         out.writeStartObject();
         for (Schema.Field field : type.getFields()) {
-            out.writeFieldName(field.name());
+            out.writeName(field.name());
             write(field.schema());
         }
         out.writeEndObject();
@@ -111,7 +111,7 @@ final class AvroToJson {
             return;
         }
         out.writeStartObject();
-        out.writeFieldName(branch.getFullName());
+        out.writeName(branch.getFullName());
         write(branch);
         out.writeEndObject();
     }

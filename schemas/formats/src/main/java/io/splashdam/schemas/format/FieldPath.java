@@ -1,10 +1,10 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The place of a field, such as {@code lines[2].price}. Its text is only built for a message. */
 final class FieldPath {

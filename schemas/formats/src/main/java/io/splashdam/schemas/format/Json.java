@@ -2,25 +2,9 @@ package io.splashdam.schemas.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ValueNode;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.ByteBuffer;
@@ -28,6 +12,21 @@ import java.nio.charset.CharacterCodingException;
 import java.util.Base64;
 import java.util.HexFormat;
 import org.apache.kafka.common.errors.SerializationException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ValueNode;
 
 /** Reads and writes JSON within limits, and converts its values without loss. */
 final class Json {
@@ -37,7 +36,7 @@ final class Json {
     static final int MAX_DIGITS = 1000;
 
     private static final int MAX_CHARS_SHOWN = 200;
-    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builderWithJackson2Defaults()
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(MAX_DEPTH)
                             .maxNumberLength(MAX_DIGITS)
@@ -46,6 +45,7 @@ final class Json {
                             .maxNestingDepth(MAX_DEPTH)
                             .build())
                     .build())
+            .configureForJackson2()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
             .nodeFactory(new LimitedExponents())
@@ -69,7 +69,7 @@ final class Json {
     private static JsonNode read(ObjectReader reader, String text) {
         try {
             return reader.forType(JsonNode.class).readValue(text);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             var at = e.getLocation();
             String place = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
             String reason = e.getOriginalMessage()
@@ -82,11 +82,7 @@ final class Json {
 
     /** Returns the text of a tree, with the keys of all objects in alphabetical order. */
     static String sorted(JsonNode tree) {
-        try {
-            return MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED).writeValueAsString(tree);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return MAPPER.writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED).writeValueAsString(tree);
     }
 
     /** Writes the JSON of a payload. */
@@ -119,7 +115,7 @@ final class Json {
     }
 
     /** Writes bytes in Base64, or for a row as PostgreSQL and the JDBC connectors do. */
-    static void writeBytes(byte[] value, boolean isRow, JsonGenerator out) throws IOException {
+    static void writeBytes(byte[] value, boolean isRow, JsonGenerator out) {
         if (isRow) {
             out.writeString("\\x" + HexFormat.of().formatHex(value));
         } else {
@@ -140,8 +136,8 @@ final class Json {
 
     /** Returns a float or double that has all digits of the value: 0.1 is a float, but 16777217 is not. */
     static double floating(JsonNode value, boolean isFloat, FieldPath path) {
-        if (value.isTextual() && value.asText().matches("NaN|-?Infinity")) {
-            return Double.parseDouble(value.asText());
+        if (value.isString() && value.asString().matches("NaN|-?Infinity")) {
+            return Double.parseDouble(value.asString(""));
         }
         path.expect(value.isNumber(), "a number", value);
         BigDecimal exact = value.decimalValue().stripTrailingZeros();
@@ -167,16 +163,17 @@ final class Json {
 
     static String string(JsonNode value, FieldPath path) {
         // UTF-8 has no encoding for half of a surrogate pair.
-        boolean isText = value.isTextual()
-                && value.asText().codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE);
+        boolean isText = value.isString()
+                && value.asString("").codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE);
         path.expect(isText, "a string", value);
-        return value.asText();
+        return value.asString("");
     }
 
     static byte[] bytes(JsonNode value, FieldPath path) {
-        path.expect(value.isTextual(), "a string in Base64", value);
+        path.expect(value.isString(), "a string in Base64", value);
         try {
-            return Base64.getDecoder().decode(value.asText().replace('-', '+').replace('_', '/'));
+            return Base64.getDecoder()
+                    .decode(value.asString("").replace('-', '+').replace('_', '/'));
         } catch (IllegalArgumentException e) {
             throw path.mismatch("a string in Base64", value);
         }

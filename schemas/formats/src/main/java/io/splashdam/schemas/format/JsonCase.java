@@ -1,7 +1,5 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,6 +11,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One alternative of a JSON Schema: the values of one type that match all parts.
@@ -112,7 +112,7 @@ record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values)
 
     static boolean allows(JsonNode types, String type) {
         return (types.isArray() ? types.valueStream() : Stream.of(types))
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .anyMatch(name -> name.equals(type) || (name.equals("number") && type.equals("integer")));
     }
 
@@ -156,14 +156,14 @@ record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values)
                     JsonPointer.compile("/properties").appendProperty(name).appendProperty("enum");
             property(name).forEach(schema -> tags.put(place, schema.path("enum")));
         }
-        tags.values().removeIf(listed -> listed.size() != 1 || !listed.path(0).isTextual());
+        tags.values().removeIf(listed -> listed.size() != 1 || !listed.path(0).isString());
         return tags;
     }
 
     List<String> required() {
         return all("required")
                 .flatMap(JsonNode::valueStream)
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .toList();
     }
 

@@ -2,12 +2,12 @@ package io.splashdam.schemas.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** A JSON Schema of the drafts 4, 6, 7, 2019-09 or 2020-12. The default is draft 7. */
 public final class JsonSchema implements ParsedSchema {

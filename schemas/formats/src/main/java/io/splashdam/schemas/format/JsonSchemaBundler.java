@@ -7,11 +7,6 @@ import static com.networknt.schema.SpecificationVersion.DRAFT_6;
 import static com.networknt.schema.SpecificationVersion.DRAFT_7;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.networknt.schema.SpecificationVersion;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -23,6 +18,11 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.common.errors.SerializationException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Checks a JSON Schema and its references, and translates them into one document of draft 2020-12. That document has
@@ -56,7 +56,7 @@ final class JsonSchemaBundler {
     }
 
     private static SpecificationVersion draft(JsonNode root) {
-        String uri = root.path("$schema").asText();
+        String uri = root.path("$schema").asString("");
         return Map.of("draft-04", DRAFT_4, "draft-06", DRAFT_6, "2019-09", DRAFT_2019_09, "2020-12", DRAFT_2020_12)
                 .entrySet()
                 .stream()
@@ -68,7 +68,7 @@ final class JsonSchemaBundler {
 
     private void index(JsonNode node, Resource outer) {
         JsonNode id = node.path(outer.draft() == DRAFT_4 ? "id" : "$id");
-        String[] uriAndAnchor = split(id.isTextual() ? id.asText() : "");
+        String[] uriAndAnchor = split(id.isString() ? id.asString() : "");
         Resource resource = uriAndAnchor[0].isEmpty()
                 ? outer
                 : new Resource(
@@ -76,7 +76,7 @@ final class JsonSchemaBundler {
         if (node.isObject()) {
             byUri.putIfAbsent(resource.uri(), resource);
             byNode.put(node, resource);
-            resource.anchors().putIfAbsent(node.path("$anchor").asText(uriAndAnchor[1]), node);
+            resource.anchors().putIfAbsent(node.path("$anchor").asString(uriAndAnchor[1]), node);
         }
         node.forEach(child -> index(child, resource));
     }
@@ -133,7 +133,7 @@ final class JsonSchemaBundler {
     }
 
     private JsonNode target(JsonNode source) {
-        String reference = source.path("$ref").asText();
+        String reference = source.path("$ref").asString("");
         String[] parts = split(reference);
         Resource own = resource(source);
         Resource resource =
@@ -157,7 +157,7 @@ final class JsonSchemaBundler {
     private JsonNode translate(JsonNode source) {
         ObjectNode out = NODES.objectNode();
         if (!source.isObject()) {
-            return source.asBoolean() ? out : NODES.booleanNode(false);
+            return source.asBoolean(false) ? out : NODES.booleanNode(false);
         }
         SpecificationVersion draft = resource(source).draft();
         if (source.has("$ref")) {
@@ -223,7 +223,7 @@ final class JsonSchemaBundler {
                 value.properties()
                         .forEach(entry -> out.withObjectProperty(keyword)
                                 .set(pattern(entry.getKey()), translate(entry.getValue())));
-            case "pattern" -> out.put(keyword, pattern(value.asText()));
+            case "pattern" -> out.put(keyword, pattern(value.asString("")));
             case "const" ->
                 out.set(
                         source.has("enum") ? keyword : "enum",
@@ -245,10 +245,10 @@ final class JsonSchemaBundler {
             case "minimum", "maximum" -> {
                 // In draft 4, the exclusive keyword is a flag for this one.
                 String exclusive = "exclusiveM" + keyword.substring(1);
-                out.set(source.path(exclusive).booleanValue() ? exclusive : keyword, value);
+                out.set(source.path(exclusive).booleanValue(false) ? exclusive : keyword, value);
             }
             case "exclusiveMinimum", "exclusiveMaximum", "uniqueItems" -> {
-                if (keyword.equals("uniqueItems") ? value.booleanValue() : value.isNumber()) {
+                if (keyword.equals("uniqueItems") ? value.booleanValue(false) : value.isNumber()) {
                     out.set(keyword, value);
                 }
             }
@@ -279,7 +279,7 @@ final class JsonSchemaBundler {
             SpecificationVersion draft, String document, String uri, JsonNode root, Map<String, JsonNode> anchors) {}
 
     /** The value of a {@code $ref} in a bundle. */
-    static final class Link extends TextNode {
+    static final class Link extends StringNode {
         private static final long serialVersionUID = 1;
 
         private transient JsonNode target = NODES.missingNode();

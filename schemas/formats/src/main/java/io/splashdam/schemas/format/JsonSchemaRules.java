@@ -1,7 +1,5 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Proves that the reader's schema accepts every document that the writer's accepts. Each keyword of the reader must
@@ -229,10 +229,10 @@ final class JsonSchemaRules {
         Set<String> present = new HashSet<>(written.required());
         steps.spend((long) present.size() + names.size());
         return names.valueStream()
-                .filter(name -> !present.contains(name.asText()))
+                .filter(name -> !present.contains(name.asString("")))
                 .limit(Comparison.MAX_REASONS)
-                .map(name ->
-                        path.field(name.asText()).says("is required in the reader's schema, but not in the writer's"))
+                .map(name -> path.field(name.asString(""))
+                        .says("is required in the reader's schema, but not in the writer's"))
                 .toList();
     }
 
@@ -346,7 +346,7 @@ final class JsonSchemaRules {
                 if (followed.add(key(from, List.of(to)))) {
                     pending.add(new JsonNode[] {from.target(), to.target()});
                 }
-            } else if (left.isContainerNode()
+            } else if (left.isContainer()
                     ? left.getNodeType() != right.getNodeType() || left.size() != right.size()
                     : !left.equals(right)) {
                 return false;

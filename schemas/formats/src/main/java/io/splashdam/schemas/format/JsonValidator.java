@@ -1,6 +1,5 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionConfig;
 import com.networknt.schema.ExecutionContext;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.errors.SerializationException;
+import tools.jackson.databind.JsonNode;
 
 /** Runs networknt's validator within a limit on its work. This class is thread-safe. */
 final class JsonValidator {
@@ -86,7 +86,7 @@ final class JsonValidator {
     }
 
     static long size(JsonNode tree) {
-        long size = 1L + (tree.isTextual() ? tree.asText().length() : 0);
+        long size = 1L + (tree.isString() ? tree.asString().length() : 0);
         for (JsonNode child : tree) {
             size += size(child);
         }

@@ -1,8 +1,5 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -20,6 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.errors.SerializationException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Reads a message from Protobuf's JSON mapping. {@link JsonFormat} only reads the well-known types, because it accepts
@@ -59,9 +59,9 @@ final class ProtobufFromJson {
     private static Message wellKnown(Message.Builder message, JsonNode json, FieldPath path) {
         try {
             switch (message.getDescriptorForType().getName()) {
-                case "Timestamp" -> DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(json.asText());
+                case "Timestamp" -> DateTimeFormatter.ISO_OFFSET_DATE_TIME.parse(json.asString(""));
                 case "Duration" ->
-                    path.expect(json.asText().matches("-?\\d+(\\.\\d{1,9})?s"), "seconds such as \"1.5s\"", json);
+                    path.expect(json.asString("").matches("-?\\d+(\\.\\d{1,9})?s"), "seconds such as \"1.5s\"", json);
                 default -> expectExactLeaves(json, path);
             }
             JsonFormat.parser().merge(json.toString(), message);
@@ -74,7 +74,7 @@ final class ProtobufFromJson {
     private static void expectExactLeaves(JsonNode json, FieldPath path) {
         if (json.isNumber()) {
             Json.floating(json, false, path);
-        } else if (json.isTextual()) {
+        } else if (json.isString()) {
             Json.string(json, path);
         }
         json.forEach(child -> expectExactLeaves(child, path));
@@ -148,7 +148,7 @@ final class ProtobufFromJson {
 
     private Message entry(Descriptor type, Map.Entry<String, JsonNode> entry, FieldPath path) {
         List<FieldDescriptor> fields = type.getFields();
-        JsonNode key = TextNode.valueOf(entry.getKey());
+        JsonNode key = StringNode.valueOf(entry.getKey());
         return DynamicMessage.newBuilder(type)
                 .setField(
                         fields.get(0),
@@ -181,11 +181,11 @@ final class ProtobufFromJson {
 
     private static EnumValueDescriptor symbol(FieldDescriptor field, JsonNode json, FieldPath path) {
         EnumDescriptor type = field.getEnumType();
-        EnumValueDescriptor symbol = json.isTextual() ? type.findValueByName(json.asText()) : null;
+        EnumValueDescriptor symbol = json.isString() ? type.findValueByName(json.asString()) : null;
         if (json.isInt() || (json.isNull() && ProtobufToJson.isNull(field))) {
             symbol = field.legacyEnumFieldTreatedAsClosed()
-                    ? type.findValueByNumber(json.intValue())
-                    : type.findValueByNumberCreatingIfUnknown(json.intValue());
+                    ? type.findValueByNumber(json.intValue(0))
+                    : type.findValueByNumberCreatingIfUnknown(json.intValue(0));
         }
         if (symbol == null) {
             throw path.mismatch("a value of " + type.getFullName(), json);
@@ -196,7 +196,7 @@ final class ProtobufFromJson {
     /** Returns the number or boolean in a string, and otherwise the argument. */
     private static JsonNode unquoted(JsonNode json) {
         try {
-            JsonNode content = json.isTextual() ? Json.readDocument(json.asText()) : json;
+            JsonNode content = json.isString() ? Json.readDocument(json.asString()) : json;
             return content.isNumber() || content.isBoolean() ? content : json;
         } catch (SerializationException e) {
             return json;

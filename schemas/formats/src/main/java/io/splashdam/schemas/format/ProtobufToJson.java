@@ -1,6 +1,5 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
@@ -19,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.core.JsonGenerator;
 
 /**
  * Prints a message in Protobuf's JSON mapping. {@link JsonFormat} only prints the well-known types, because it fails
@@ -115,10 +115,10 @@ final class ProtobufToJson {
     }
 
     private void any(Any any) throws IOException {
-        out.writeStringField("@type", any.getTypeUrl());
+        out.writeStringProperty("@type", any.getTypeUrl());
         Descriptor type = symbols.message(any.getTypeUrl());
         if (type == null) {
-            out.writeBinaryField("value", any.getValue().toByteArray());
+            out.writeBinaryProperty("value", any.getValue().toByteArray());
             return;
         }
         if (++anyDepth > MAX_ANY_DEPTH) {
@@ -126,7 +126,7 @@ final class ProtobufToJson {
         }
         Message content = parse(type, any.getValue());
         if (hasOwnJson(type) || isAny(type)) {
-            out.writeFieldName("value");
+            out.writeName("value");
             message(content);
         } else {
             fields(content);
@@ -141,7 +141,7 @@ final class ProtobufToJson {
         fields.removeIf(field -> !isRow && field.hasPresence() && !message.hasField(field));
         fields.addAll(message.getAllFields().keySet());
         for (FieldDescriptor field : fields) {
-            out.writeFieldName(field.isExtension() ? "[" + field.getFullName() + "]" : field.getName());
+            out.writeName(field.isExtension() ? "[" + field.getFullName() + "]" : field.getName());
             boolean hasDefault = field.hasDefaultValue() && field.getRealContainingOneof() == null;
             if (field.hasPresence() && !message.hasField(field) && !hasDefault) {
                 out.writeNull();
@@ -169,7 +169,7 @@ final class ProtobufToJson {
         }
         out.writeStartObject();
         for (Map.Entry<String, Object> entry : values.entrySet()) {
-            out.writeFieldName(entry.getKey());
+            out.writeName(entry.getKey());
             value(keyAndValue.get(1), entry.getValue());
         }
         out.writeEndObject();

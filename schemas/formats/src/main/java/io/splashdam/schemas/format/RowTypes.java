@@ -1,6 +1,5 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.time.Instant;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
+import tools.jackson.databind.JsonNode;
 
 /** Names the types for {@link ParsedSchema#rowTypes}. Each format has a class, so that it loads only its own library. */
 final class RowTypes {
@@ -130,8 +130,8 @@ final class RowTypes {
             JsonNode schema = start;
             for (int hop = 0; hop < MAX_HOPS && !schema.has("type") && !schema.has("properties"); hop++) {
                 List<JsonNode> choices = withoutNull(schema.has("oneOf") ? schema.path("oneOf") : schema.path("anyOf"));
-                if (schema.path("$ref").asText().startsWith("#/")) {
-                    schema = bundle.at(schema.path("$ref").asText().substring(1));
+                if (schema.path("$ref").asString("").startsWith("#/")) {
+                    schema = bundle.at(schema.path("$ref").asString("").substring(1));
                 } else if (choices.size() == 1) {
                     schema = choices.get(0);
                 }
@@ -143,24 +143,24 @@ final class RowTypes {
             List<JsonNode> rest = new ArrayList<>();
             choices.forEach(rest::add);
             rest.removeIf(each ->
-                    (each.isObject() ? each.path("type") : each).asText().equals("null"));
+                    (each.isObject() ? each.path("type") : each).asString("").equals("null"));
             return rest;
         }
 
         private static String name(JsonNode schema) {
             List<JsonNode> types = withoutNull(schema.path("type"));
-            return switch ((types.size() == 1 ? types.get(0) : schema.path("type")).asText()) {
+            return switch ((types.size() == 1 ? types.get(0) : schema.path("type")).asString("")) {
                 case "boolean" -> "boolean";
                 case "integer" -> "long";
                 case "number" -> "decimal";
                 case "string" ->
-                    switch (schema.path("format").asText()) {
+                    switch (schema.path("format").asString("")) {
                         case "date" -> "date";
                         case "date-time" -> "timestamptz(9)";
                         case "uuid" -> "uuid";
                         default -> "text";
                     };
-                default -> schema.path("enum").path(0).isTextual() ? "text" : "json";
+                default -> schema.path("enum").path(0).isString() ? "text" : "json";
             };
         }
     }

@@ -1,34 +1,33 @@
 package io.splashdam.schemas.serde;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.splashdam.schemas.client.SchemaFiles;
 import io.splashdam.schemas.format.ParsedSchema;
 import io.splashdam.schemas.format.SchemaType;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.avro.Schema;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes JSON. The schema of a Java record is derived from its {@link Mapping}, and allows no other properties. */
 enum JsonFormat implements Format {
     INSTANCE;
 
-    static final ObjectMapper MAPPER = JsonMapper.builder()
+    static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults()
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
@@ -38,20 +37,21 @@ enum JsonFormat implements Format {
             .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
 
-    private static final ObjectReader OBJECTS = MAPPER.copy()
-            .registerModule(new SimpleModule().addDeserializer(Number.class, new ExactNumbers()))
+    private static final ObjectReader OBJECTS = MAPPER.rebuild()
+            .addModule(new SimpleModule().addDeserializer(Number.class, new ExactNumbers()))
+            .build()
             .readerFor(Object.class);
 
     /** Reads a fraction with all its digits, because its component may be a {@code BigDecimal}. */
-    private static final class ExactNumbers extends JsonDeserializer<Number> {
+    private static final class ExactNumbers extends ValueDeserializer<Number> {
         @Override
-        public Number deserialize(JsonParser in, DeserializationContext context) throws IOException {
+        public Number deserialize(JsonParser in, DeserializationContext context) {
             if (in.hasToken(JsonToken.VALUE_NUMBER_INT)) {
                 return in.getNumberValue();
             }
             BigDecimal number = in.getDecimalValue();
             // Only a double has a negative zero.
-            return number.signum() == 0 && in.getText().startsWith("-") ? (Number) (-0.0) : number;
+            return number.signum() == 0 && in.getString().startsWith("-") ? (Number) (-0.0) : number;
         }
     }
 
@@ -91,8 +91,7 @@ enum JsonFormat implements Format {
                 type,
                 mapping.schema().getFullName(),
                 SchemaFiles.of(
-                        type(),
-                        schema.<ObjectNode>setAll(jsonSchema(mapping.schema())).toString()),
+                        type(), schema.setAll(jsonSchema(mapping.schema())).toString()),
                 SchemaFiles.of(SchemaType.AVRO, mapping.schema().toString()),
                 value -> MAPPER.writeValueAsBytes(mapping.toJson().apply(value)),
                 writer -> payload -> mapping.read().apply(read(payload, OBJECTS)),
@@ -142,7 +141,7 @@ enum JsonFormat implements Format {
     }
 
     @Override
-    public Object sorted(Object key) throws IOException {
+    public Object sorted(Object key) {
         return key instanceof JsonNode
                 ? TREES.readTree(MAPPER.writer()
                         .with(JsonNodeFeature.WRITE_PROPERTIES_SORTED)
@@ -155,7 +154,7 @@ enum JsonFormat implements Format {
         return payload -> read(payload, TREES);
     }
 
-    private static Object read(ByteBuffer payload, ObjectReader reader) throws IOException {
+    private static Object read(ByteBuffer payload, ObjectReader reader) {
         return Mapping.expect(Object.class, reader.readValue(payload.array(), payload.position(), payload.remaining()));
     }
 }

@@ -1,6 +1,5 @@
 package io.splashdam.schemas.serde;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -19,6 +18,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /** Derives the {@link Mapping} of a Java record. Fields are matched by their names, and unknown ones are ignored. */
 final class RecordMapping {
@@ -119,7 +119,7 @@ final class RecordMapping {
     private static Object json(String text, String place) {
         try {
             return JsonFormat.MAPPER.readValue(text, Object.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("The default of " + place + " is not JSON: " + text, e);
         }
     }

@@ -1,12 +1,12 @@
 package io.splashdam.schemas.serde;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.kafka.common.serialization.Serde;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Creates serdes for keys and values with a schema registry.

@@ -1,10 +1,10 @@
 package io.splashdam.schemas.serde;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.splashdam.schemas.client.SchemaFiles;
 import io.splashdam.schemas.format.ParsedSchema;
 import io.splashdam.schemas.format.SchemaType;
 import java.util.List;
+import tools.jackson.core.JacksonException;
 
 /** Describes the entries of a store without a registry, so that a start can compare them before it changes anything. */
 record StoredSchema(String name, SchemaFiles schema) {
@@ -15,7 +15,7 @@ record StoredSchema(String name, SchemaFiles schema) {
     static StoredSchema parse(String line) {
         try {
             return JsonFormat.MAPPER.readValue(line, StoredSchema.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("Expected a stored schema, but found " + line, e);
         }
     }

@@ -2,7 +2,6 @@ package io.splashdam.schemas.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.OutputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -15,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
+import tools.jackson.databind.JsonNode;
 
 /** The validator decides. It gets the submitted schemas, so it also checks their translation into a bundle. */
 final class RandomJson implements RandomPairsTest.RandomFormat {

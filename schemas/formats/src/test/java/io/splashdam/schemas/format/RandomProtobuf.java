@@ -2,7 +2,6 @@ package io.splashdam.schemas.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -15,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;
+import tools.jackson.databind.ObjectMapper;
 
 /** protobuf-java decides. Fields with the same number must keep their values, with the documented conversions. */
 final class RandomProtobuf implements RandomPairsTest.RandomFormat {

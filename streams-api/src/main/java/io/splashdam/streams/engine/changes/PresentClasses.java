@@ -5,13 +5,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.splashdam.streams.engine.changes.ClassShapes.Kind;
 import io.splashdam.streams.engine.changes.ClassShapes.Member;
 import io.splashdam.streams.engine.changes.ClassShapes.Shape;
@@ -30,6 +23,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.util.ClassUtil;
 
 /** Derives the {@link ClassShapes} of the running version, and knows which fields its classes require. Used by one thread. */
 final class PresentClasses {
@@ -179,7 +178,7 @@ final class PresentClasses {
                 return mapper.readerFor(type)
                         .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                         .readValue(json);
-            } catch (JsonProcessingException | RuntimeException e) {
+            } catch (RuntimeException e) {
                 // The next sample may fit.
             }
         }

@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.changes;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.streams.engine.dsl.TaggedCodec;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
@@ -19,6 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Compares the classes of a store's values with those of all versions whose entries it may have, for {@code JsonSerde} and
@@ -108,7 +108,7 @@ final class StoreClasses {
     private ClassShapes parse(StoreDefinition entry) {
         try {
             return mapper.readValue(entry.get(TEXT), ClassShapes.class);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalStateException("Expected the classes of a store, but found " + entry.get(TEXT), e);
         }
     }

@@ -1,12 +1,11 @@
 package io.splashdam.streams.engine.dsl;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.engine.serde.SerdeMismatch;
 import io.splashdam.streams.engine.values.ClassFields;
+import io.splashdam.streams.engine.values.FieldTypes;
+import io.splashdam.streams.engine.values.Jackson2;
 import io.splashdam.streams.engine.values.Kotlin;
 import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.kstream.Ranked;
@@ -45,6 +44,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 
 /** Names the classes of {@code StreamsBuilder.withTypes}. Stored names are only looked up here. Immutable. */
 final class DeclaredTypes {
@@ -63,6 +64,7 @@ final class DeclaredTypes {
     private final Map<String, Class<?>> classes = new HashMap<>();
 
     DeclaredTypes(List<Class<?>> roots) {
+        roots.forEach(Jackson2::refuseIn);
         BUILT_IN.forEach(type -> names.put(type, type.getSimpleName().toLowerCase(Locale.ROOT)));
         // A class that is only found through a plain class must not change the name of another class, which keys
         // contain.
@@ -91,7 +93,7 @@ final class DeclaredTypes {
     }
 
     private static void collect(Type generic, Function<Class<?>, Stream<Type>> components, Set<Class<?>> found) {
-        JavaType type = TypeFactory.defaultInstance().constructType(generic);
+        JavaType type = FieldTypes.TYPES.constructType(generic);
         Class<?> raw = type.getRawClass();
         type.getBindings().getTypeParameters().forEach(each -> collect(each, components, found));
         boolean isCollection = type.isCollectionLikeType() || type.isMapLikeType();
@@ -122,7 +124,7 @@ final class DeclaredTypes {
     private static Stream<JavaType> fields(Class<?> type) {
         return Stream.ofNullable(ClassFields.of(type))
                 .flatMap(List::stream)
-                .map(each -> TypeFactory.defaultInstance().constructType(each.getGenericType()));
+                .map(each -> FieldTypes.TYPES.constructType(each.getGenericType()));
     }
 
     private static boolean hasComponents(Class<?> type) {

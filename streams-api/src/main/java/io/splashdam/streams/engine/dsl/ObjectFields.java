@@ -2,8 +2,6 @@ package io.splashdam.streams.engine.dsl;
 
 import static java.lang.invoke.MethodType.methodType;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.streams.engine.values.ClassFields;
 import io.splashdam.streams.engine.values.StoredField;
 import java.lang.reflect.Constructor;
@@ -21,6 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Splits a record, a data class of Kotlin or a plain class into its fields. The fields are stored with their names, so

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.pipeline;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.dsl.TaggedCodec;
 import io.splashdam.streams.engine.serde.Codec;
@@ -13,6 +12,7 @@ import io.splashdam.streams.serde.JsonSerde;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Describes what a serde writes to a topic, so that a pipeline can derive columns and compare rows. Two formats are equal if
@@ -25,8 +25,11 @@ public final class SerdeFormat {
     /** The field of JSON that names the member of a sealed type. */
     public static final String CLASS_FIELD = SealedTypes.PROPERTY;
 
-    /** Writes the JSON of all classes for which the application has no mapper of its own. It must not be modified. */
-    public static final ObjectMapper DEFAULT_MAPPER = SealedJson.addTo(JsonSerde.newMapper(), generator -> false);
+    /** Writes the JSON of all classes for which the application has no mapper of its own.  */
+    public static final ObjectMapper DEFAULT_MAPPER = JsonSerde.newMapper()
+            .rebuild()
+            .addModule(SealedJson.module(generator -> false))
+            .build();
 
     private final Codec<?> codec;
     private final @Nullable JsonClass json;

@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.values;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -16,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares an object with the copy that was read from its JSON, field by field. It does not rely on {@code equals},

@@ -1,29 +1,30 @@
 package io.splashdam.streams.engine.values;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.BeanProperty;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
-import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
-import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
-import com.fasterxml.jackson.databind.ser.ContextualSerializer;
-import com.fasterxml.jackson.databind.ser.std.AsArraySerializerBase;
-import com.fasterxml.jackson.databind.ser.std.MapSerializer;
-import com.fasterxml.jackson.databind.ser.std.ObjectArraySerializer;
-import com.fasterxml.jackson.databind.type.ArrayType;
-import com.fasterxml.jackson.databind.type.CollectionType;
-import com.fasterxml.jackson.databind.type.MapType;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.NopAnnotationIntrospector;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.ser.ValueSerializerModifier;
+import tools.jackson.databind.ser.jdk.ObjectArraySerializer;
+import tools.jackson.databind.type.ArrayType;
+import tools.jackson.databind.type.CollectionType;
+import tools.jackson.databind.type.MapType;
 
 /**
  * Names the class of an object that is only declared as {@code Object}, if it has {@code @JsonTypeInfo} or belongs to a
@@ -32,10 +33,16 @@ import org.jspecify.annotations.Nullable;
  */
 // A mapper's modifiers are never serialized.
 @SuppressWarnings("serial")
-final class ErasedTypes extends BeanSerializerModifier {
+final class ErasedTypes extends ValueSerializerModifier {
+    private ErasedTypes() {}
+
+    static JacksonModule module() {
+        return new AnnotationRules("splashdam-erased-types", new Elements()).setSerializerModifier(new ErasedTypes());
+    }
+
     @Override
     public List<BeanPropertyWriter> changeProperties(
-            SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> fields) {
+            SerializationConfig config, BeanDescription.Supplier bean, List<BeanPropertyWriter> fields) {
         for (BeanPropertyWriter field : fields) {
             if (field.getType().isJavaLangObject() && !field.hasSerializer() && !field.isUnwrapping()) {
                 field.assignSerializer(new ByClass(field));
@@ -45,28 +52,25 @@ final class ErasedTypes extends BeanSerializerModifier {
     }
 
     @Override
-    public JsonSerializer<?> modifyCollectionSerializer(
-            SerializationConfig config, CollectionType type, BeanDescription bean, JsonSerializer<?> plain) {
-        return isErased(type) && plain instanceof AsArraySerializerBase<?> list && list.getContentSerializer() == null
-                ? list.withResolved(null, null, new ByClass(null), null)
-                : plain;
-    }
-
-    @Override
-    public JsonSerializer<?> modifyArraySerializer(
-            SerializationConfig config, ArrayType type, BeanDescription bean, JsonSerializer<?> plain) {
+    public ValueSerializer<?> modifyArraySerializer(
+            SerializationConfig config, ArrayType type, BeanDescription.Supplier bean, ValueSerializer<?> plain) {
         return isErased(type) && plain instanceof ObjectArraySerializer array && array.getContentSerializer() == null
-                ? array.withResolved(null, null, new ByClass(null), null)
+                ? new ObjectArraySerializer(type.getContentType(), false, null, new ByClass(null))
                 : plain;
     }
 
-    /** A map of the application may have annotations, which the new serializer would lose. */
-    @Override
-    public JsonSerializer<?> modifyMapSerializer(
-            SerializationConfig config, MapType type, BeanDescription bean, JsonSerializer<?> plain) {
-        return isErased(type) && plain instanceof MapSerializer map && !bean.hasKnownClassAnnotations()
-                ? map.withResolved(null, map.getKeySerializer(), new ByClass(null), null, null, false)
-                : plain;
+    private static final class Elements extends NopAnnotationIntrospector {
+        /** A map of the application may have annotations, which decide how it is written. */
+        @Override
+        public @Nullable Object findContentSerializer(MapperConfig<?> config, Annotated annotated) {
+            if (!(annotated instanceof AnnotatedClass container) || container.getType() == null) {
+                return null;
+            }
+            JavaType type = container.getType();
+            boolean isPlain =
+                    type instanceof CollectionType || (type instanceof MapType && !container.hasAnnotations());
+            return isPlain && isErased(type) ? new ByClass(null) : null;
+        }
     }
 
     private static boolean isErased(JavaType container) {
@@ -75,9 +79,9 @@ final class ErasedTypes extends BeanSerializerModifier {
 
     /** @param names null if the JSON of the class does not name it */
     private record Writer(
-            JsonSerializer<Object> fields, @Nullable TypeSerializer names) {}
+            ValueSerializer<Object> fields, @Nullable TypeSerializer names) {}
 
-    private static final class ByClass extends JsonSerializer<Object> implements ContextualSerializer {
+    private static final class ByClass extends ValueSerializer<Object> {
         private final @Nullable BeanProperty field;
         private final Map<Class<?>, Writer> writers = new ConcurrentHashMap<>();
 
@@ -86,12 +90,12 @@ final class ErasedTypes extends BeanSerializerModifier {
         }
 
         @Override
-        public JsonSerializer<?> createContextual(SerializerProvider provider, @Nullable BeanProperty owner) {
+        public ValueSerializer<?> createContextual(SerializationContext provider, @Nullable BeanProperty owner) {
             return new ByClass(owner);
         }
 
         @Override
-        public void serialize(Object value, JsonGenerator out, SerializerProvider provider) throws IOException {
+        public void serialize(Object value, JsonGenerator out, SerializationContext provider) {
             Writer writer = writer(value.getClass(), provider);
             if (writer.names == null) {
                 writer.fields.serialize(value, out, provider);
@@ -103,22 +107,22 @@ final class ErasedTypes extends BeanSerializerModifier {
         /** Called if the field says how to name the class. */
         @Override
         public void serializeWithType(
-                Object value, JsonGenerator out, SerializerProvider provider, TypeSerializer names) throws IOException {
+                Object value, JsonGenerator out, SerializationContext provider, TypeSerializer names) {
             writer(value.getClass(), provider).fields.serializeWithType(value, out, provider, names);
         }
 
         @Override
-        public boolean isEmpty(SerializerProvider provider, @Nullable Object value) {
+        public boolean isEmpty(SerializationContext provider, @Nullable Object value) {
             try {
                 return value == null
                         || writer(value.getClass(), provider).fields.isEmpty(provider, value);
-            } catch (JsonMappingException e) {
+            } catch (DatabindException e) {
                 // Writing the value reports the failure.
                 return false;
             }
         }
 
-        private Writer writer(Class<?> type, SerializerProvider provider) throws JsonMappingException {
+        private Writer writer(Class<?> type, SerializationContext provider) {
             Writer writer = writers.get(type);
             if (writer == null) {
                 Class<?> named = Objects.requireNonNullElse(SealedTypes.parentOf(type), type);

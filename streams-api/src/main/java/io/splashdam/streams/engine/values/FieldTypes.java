@@ -1,18 +1,5 @@
 package io.splashdam.streams.engine.values;
 
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.deser.BeanDeserializer;
-import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
-import com.fasterxml.jackson.databind.deser.SettableBeanProperty;
-import com.fasterxml.jackson.databind.deser.impl.SetterlessProperty;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.ser.BeanSerializer;
-import com.fasterxml.jackson.databind.type.TypeBindings;
-import com.fasterxml.jackson.databind.type.TypeFactory;
-import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,9 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.bean.BeanDeserializer;
+import tools.jackson.databind.deser.impl.SetterlessProperty;
+import tools.jackson.databind.introspect.AnnotatedMethod;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.ser.bean.BeanSerializerBase;
+import tools.jackson.databind.type.TypeBindings;
+import tools.jackson.databind.type.TypeFactory;
 
 /** Compares the fields of a class with the properties that Jackson converts. Thread-safe. */
-final class FieldTypes {
+public final class FieldTypes {
+    /** Resolves the declared types of fields. */
+    public static final TypeFactory TYPES = TypeFactory.createDefaultInstance();
+
     private FieldTypes() {}
 
     /** Returns the {@link ClassFields} of a type with their resolved types, or null if its state is hidden. */
@@ -35,7 +36,7 @@ final class FieldTypes {
         for (Field field : fields) {
             TypeBindings bindings =
                     type.findSuperType(field.getDeclaringClass()).getBindings();
-            types.put(field, TypeFactory.defaultInstance().resolveMemberType(field.getGenericType(), bindings));
+            types.put(field, TYPES.resolveMemberType(field.getGenericType(), bindings));
         }
         return types;
     }
@@ -48,13 +49,14 @@ final class FieldTypes {
         try {
             BeanDeserializer reader = reader(type, mapper);
             if (reader == null
-                    || !(mapper.getSerializerProviderInstance().findValueSerializer(type) instanceof BeanSerializer)) {
+                    || !(mapper._serializationContext().findValueSerializer(type) instanceof BeanSerializerBase)) {
                 return "";
             }
             Map<String, JavaType> converted = new HashMap<>();
-            for (BeanPropertyDefinition property :
-                    mapper.getSerializationConfig().introspect(type).findProperties()) {
-                SettableBeanProperty target = reader.findProperty(property.getName());
+            for (BeanPropertyDefinition property : mapper._serializationContext()
+                    .introspectBeanDescription(type)
+                    .findProperties()) {
+                SettableBeanProperty target = reader.findProperty(property.getFullName());
                 // Without a setter, Jackson adds the elements to those that the constructor has added.
                 if (property.couldSerialize() && target != null && !(target instanceof SetterlessProperty)) {
                     converted.put(property.getInternalName(), target.getType());
@@ -66,7 +68,7 @@ final class FieldTypes {
                 }
             }
             return reader.getPropertyCount() == fields.size() ? null : "";
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             // The first write reports the failure.
             return "";
         }
@@ -76,7 +78,7 @@ final class FieldTypes {
     static Map<Field, AnnotatedMethod> getters(JavaType type, Set<Field> fields, ObjectMapper mapper) {
         Map<Field, AnnotatedMethod> getters = new LinkedHashMap<>();
         for (BeanPropertyDefinition property :
-                mapper.getSerializationConfig().introspect(type).findProperties()) {
+                mapper._serializationContext().introspectBeanDescription(type).findProperties()) {
             for (Field field : fields) {
                 if (property.hasGetter() && field.getName().equals(property.getInternalName())) {
                     property.getGetter().fixAccess(true);
@@ -88,10 +90,8 @@ final class FieldTypes {
     }
 
     /** Returns null unless Jackson can create the object from its fields. */
-    private static @Nullable BeanDeserializer reader(JavaType type, ObjectMapper mapper) throws IOException {
-        JsonDeserializer<?> checked = ((DefaultDeserializationContext) mapper.getDeserializationContext())
-                .createDummyInstance(mapper.getDeserializationConfig())
-                .findContextualValueDeserializer(type, null);
+    private static @Nullable BeanDeserializer reader(JavaType type, ObjectMapper mapper) {
+        ValueDeserializer<?> checked = mapper._deserializationContext().findContextualValueDeserializer(type, null);
         if (!(checked.getDelegatee() instanceof BeanDeserializer reader)) {
             return null;
         }

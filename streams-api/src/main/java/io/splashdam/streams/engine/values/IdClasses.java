@@ -3,7 +3,6 @@ package io.splashdam.streams.engine.values;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.lang.reflect.Field;
 import java.time.Instant;
 import java.time.temporal.Temporal;
@@ -21,6 +20,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Distinguishes objects that have the same JSON but are not equal, such as {@code Deposit(a, 5)} and {@code

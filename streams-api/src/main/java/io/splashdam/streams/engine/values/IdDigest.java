@@ -4,7 +4,6 @@ import static java.lang.invoke.MethodType.methodType;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.state.ByteSink;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -29,6 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reduces an id of {@code deduplicate} to 128 bits: the first half of the SHA-256 of its classes and fields
@@ -239,6 +239,7 @@ public final class IdDigest {
     }
 
     private Shape newShape(Class<?> type) {
+        Jackson2.refuseTree(type);
         long nameHash = ByteBuffer.wrap(sha256.digest(names.apply(type).getBytes(UTF_8)))
                 .getLong();
         List<Field> fields = ClassFields.of(type);

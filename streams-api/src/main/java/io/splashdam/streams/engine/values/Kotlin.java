@@ -1,23 +1,32 @@
 package io.splashdam.streams.engine.values;
 
-import com.fasterxml.jackson.databind.Module;
 import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JacksonModule;
 
 /** Recognizes the classes of Kotlin, and loads Jackson's module for them, without a dependency on either. Thread-safe. */
 public final class Kotlin {
-    private static final String MODULE_BUILDER = "com.fasterxml.jackson.module.kotlin.KotlinModule$Builder";
+    private static final String MODULE_BUILDER = "tools.jackson.module.kotlin.KotlinModule$Builder";
+    private static final String FEATURE = "tools.jackson.module.kotlin.KotlinFeature";
+
+    /** These features would refuse stored values, or rename their fields. */
+    private static final List<String> DISABLED = List.of("StrictNullChecks", "KotlinPropertyNameAsImplicitName");
 
     private Kotlin() {}
 
     /** Returns jackson-module-kotlin if it is on the class path, and otherwise an empty list. */
-    public static List<Module> modules() {
+    public static List<JacksonModule> modules() {
         try {
             Class<?> builder = Class.forName(MODULE_BUILDER);
-            return List.of((Module)
-                    builder.getMethod("build").invoke(builder.getConstructor().newInstance()));
+            Class<?> feature = Class.forName(FEATURE);
+            Object options = builder.getConstructor().newInstance();
+            for (String name : DISABLED) {
+                builder.getMethod("disable", feature)
+                        .invoke(options, feature.getField(name).get(null));
+            }
+            return List.of((JacksonModule) builder.getMethod("build").invoke(options));
         } catch (ClassNotFoundException | NoClassDefFoundError absent) {
             return List.of();
         } catch (ReflectiveOperationException e) {
@@ -45,11 +54,11 @@ public final class Kotlin {
     /** Returns the advice for a class that Jackson cannot read for lack of the module, or else an empty string. */
     public static String advice(Class<?> type) {
         return isKotlin(type) && modules().isEmpty()
-                ? "; for classes of Kotlin, add the dependency com.fasterxml.jackson.module:jackson-module-kotlin"
+                ? "; for classes of Kotlin, add the dependency tools.jackson.module:jackson-module-kotlin"
                 : "";
     }
 
-    private static boolean isKotlin(Class<?> type) {
+    static boolean isKotlin(Class<?> type) {
         return Stream.of(type.getDeclaredAnnotations())
                 .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"));
     }

@@ -1,8 +1,5 @@
 package io.splashdam.streams.engine.values;
 
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.module.SimpleAbstractTypeResolver;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -10,6 +7,9 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.module.SimpleAbstractTypeResolver;
 
 /** Lets Jackson read sets and maps in the order of their JSON. Immutable. */
 // A mapper's resolvers are never serialized.
@@ -20,7 +20,9 @@ final class LinkedCollections extends SimpleAbstractTypeResolver {
 
     @Override
     public @Nullable JavaType findTypeMapping(DeserializationConfig config, JavaType type) {
-        Class<?> linked = LINKED.get(type.getRawClass());
+        // Jackson would create an EnumMap, which has the order of the constants.
+        boolean isByConstants = type.hasRawClass(Map.class) && type.getKeyType().isEnumType();
+        Class<?> linked = isByConstants ? LinkedHashMap.class : LINKED.get(type.getRawClass());
         return linked == null ? null : config.getTypeFactory().constructSpecializedType(type, linked);
     }
 }

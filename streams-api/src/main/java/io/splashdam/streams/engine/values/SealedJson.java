@@ -1,38 +1,36 @@
 package io.splashdam.streams.engine.values;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.type.WritableTypeId;
-import com.fasterxml.jackson.databind.AnnotationIntrospector;
-import com.fasterxml.jackson.databind.BeanProperty;
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
-import com.fasterxml.jackson.databind.cfg.MapperConfig;
-import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
-import com.fasterxml.jackson.databind.jsontype.NamedType;
-import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
-import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
-import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
-import com.fasterxml.jackson.databind.jsontype.impl.AsPropertyTypeDeserializer;
-import com.fasterxml.jackson.databind.jsontype.impl.AsPropertyTypeSerializer;
-import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
-import com.fasterxml.jackson.databind.util.TokenBuffer;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.type.WritableTypeId;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotatedMethod;
+import tools.jackson.databind.introspect.NopAnnotationIntrospector;
+import tools.jackson.databind.jsontype.NamedType;
+import tools.jackson.databind.jsontype.TypeDeserializer;
+import tools.jackson.databind.jsontype.TypeIdResolver;
+import tools.jackson.databind.jsontype.TypeSerializer;
+import tools.jackson.databind.jsontype.impl.AsPropertyTypeDeserializer;
+import tools.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
+import tools.jackson.databind.jsontype.impl.TypeSerializerBase;
+import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * Lets Jackson convert sealed types without annotations: {@code {"@type":"Deposit","cents":5}}. A key names its class
@@ -42,76 +40,91 @@ import org.jspecify.annotations.Nullable;
 // A mapper's introspectors are never serialized.
 @SuppressWarnings("serial")
 public final class SealedJson extends NopAnnotationIntrospector {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactory.builderWithJackson2Defaults().build();
 
-    private final ObjectMapper mapper;
     private final Predicate<JsonGenerator> writesKey;
 
-    private SealedJson(ObjectMapper mapper, Predicate<JsonGenerator> writesKey) {
-        this.mapper = mapper;
+    private SealedJson(Predicate<JsonGenerator> writesKey) {
         this.writesKey = writesKey;
     }
 
-    /** Adds the rules to a mapper that has not been used yet, and returns that mapper. */
-    public static ObjectMapper addTo(ObjectMapper mapper, Predicate<JsonGenerator> writesKey) {
-        AnnotationIntrospector annotations = mapper.getDeserializationConfig().getAnnotationIntrospector();
-        return mapper.setAnnotationIntrospector(
-                AnnotationIntrospector.pair(annotations, new SealedJson(mapper, writesKey)));
+    /** Returns a module with these rules. */
+    public static JacksonModule module(Predicate<JsonGenerator> writesKey) {
+        return new AnnotationRules("splashdam-sealed-types", new SealedJson(writesKey));
     }
 
     @Override
-    public @Nullable TypeResolverBuilder<?> findTypeResolver(
-            MapperConfig<?> config, AnnotatedClass annotated, JavaType type) {
-        return SealedTypes.isSealed(annotated.getRawType()) ? new Builder() : null;
+    public @Nullable Object findTypeResolverBuilder(MapperConfig<?> config, Annotated annotated) {
+        if (annotated instanceof AnnotatedMember field) {
+            return hasOwnFormat(field) ? new Builder(false) : null;
+        }
+        return SealedTypes.isSealed(annotated.getRawType()) ? new Builder(true) : null;
     }
 
-    /** A field with its own serializer or deserializer keeps its format. */
-    @Override
-    public @Nullable TypeResolverBuilder<?> findPropertyTypeResolver(
-            MapperConfig<?> config, AnnotatedMember field, JavaType type) {
-        boolean hasOwnFormat = field.hasAnnotation(JsonSerialize.class) || field.hasAnnotation(JsonDeserialize.class);
-        return hasOwnFormat && SealedTypes.isSealed(type.getRawClass())
-                ? StdTypeResolverBuilder.noTypeInfoBuilder()
-                : null;
-    }
-
-    @Override
-    public @Nullable TypeResolverBuilder<?> findPropertyContentTypeResolver(
-            MapperConfig<?> config, AnnotatedMember field, JavaType container) {
-        return findPropertyTypeResolver(config, field, container.getContentType());
+    /** A field of a sealed type, or a container of them, keeps its format if it has its own serializer or deserializer. */
+    private static boolean hasOwnFormat(AnnotatedMember field) {
+        if (!field.hasAnnotation(JsonSerialize.class) && !field.hasAnnotation(JsonDeserialize.class)) {
+            return false;
+        }
+        JavaType type = field instanceof AnnotatedMethod setter && setter.getParameterCount() == 1
+                ? setter.getParameterType(0)
+                : field.getType();
+        return SealedTypes.isSealed((type.hasContentType() ? type.getContentType() : type).getRawClass());
     }
 
     private final class Builder extends StdTypeResolverBuilder {
-        @Override
-        public TypeSerializer buildTypeSerializer(
-                SerializationConfig config, JavaType type, Collection<NamedType> subtypes) {
-            return new Writer(new SealedMembers(type, mapper.getSerializationConfig()));
+        private final boolean namesClasses;
+
+        Builder(boolean namesClasses) {
+            this.namesClasses = namesClasses;
         }
 
         @Override
-        public TypeDeserializer buildTypeDeserializer(
-                DeserializationConfig config, JavaType type, Collection<NamedType> subtypes) {
-            return new Reader(type, new SealedMembers(type, mapper.getSerializationConfig()));
-        }
-    }
-
-    private final class Writer extends AsPropertyTypeSerializer {
-        private final SealedMembers members;
-
-        Writer(SealedMembers members) {
-            super(members, null, SealedTypes.PROPERTY);
-            this.members = members;
-        }
-
-        @Override
-        public Writer forProperty(BeanProperty property) {
+        public Builder init(JsonTypeInfo.@Nullable Value settings, @Nullable TypeIdResolver names) {
             return this;
         }
 
         @Override
-        public WritableTypeId writeTypePrefix(JsonGenerator out, WritableTypeId type) throws IOException {
+        public @Nullable TypeSerializer buildTypeSerializer(
+                SerializationContext context, JavaType type, Collection<NamedType> subtypes) {
+            return namesClasses ? new Writer(new SealedMembers(type, context.getConfig())) : null;
+        }
+
+        @Override
+        public @Nullable TypeDeserializer buildTypeDeserializer(
+                DeserializationContext context, JavaType type, Collection<NamedType> subtypes) {
+            return namesClasses ? new Reader(type, new SealedMembers(type, context.getConfig())) : null;
+        }
+    }
+
+    private final class Writer extends TypeSerializerBase {
+        private final SealedMembers members;
+
+        Writer(SealedMembers members) {
+            super(members, null);
+            this.members = members;
+        }
+
+        @Override
+        public Writer forProperty(SerializationContext context, BeanProperty property) {
+            return this;
+        }
+
+        @Override
+        public JsonTypeInfo.As getTypeInclusion() {
+            return JsonTypeInfo.As.PROPERTY;
+        }
+
+        @Override
+        public String getPropertyName() {
+            return SealedTypes.PROPERTY;
+        }
+
+        @Override
+        public WritableTypeId writeTypePrefix(JsonGenerator out, SerializationContext context, WritableTypeId type) {
             if (isNamed(out, type)) {
-                return super.writeTypePrefix(out, type);
+                return super.writeTypePrefix(out, context, type);
             }
             if (type.valueShape == JsonToken.START_OBJECT) {
                 out.writeStartObject(type.forValue);
@@ -120,9 +133,9 @@ public final class SealedJson extends NopAnnotationIntrospector {
         }
 
         @Override
-        public WritableTypeId writeTypeSuffix(JsonGenerator out, WritableTypeId type) throws IOException {
+        public WritableTypeId writeTypeSuffix(JsonGenerator out, SerializationContext context, WritableTypeId type) {
             if (isNamed(out, type)) {
-                return super.writeTypeSuffix(out, type);
+                return super.writeTypeSuffix(out, context, type);
             }
             if (type.valueShape == JsonToken.START_OBJECT) {
                 out.writeEndObject();
@@ -154,19 +167,18 @@ public final class SealedJson extends NopAnnotationIntrospector {
         /** Reads JSON that does not name its class. Jackson has then buffered all fields of an object. */
         @Override
         protected Object _deserializeTypedUsingDefaultImpl(
-                JsonParser in, DeserializationContext context, @Nullable TokenBuffer buffered, String failure)
-                throws IOException {
+                JsonParser in, DeserializationContext context, @Nullable TokenBuffer buffered, String failure) {
             if (in.hasToken(JsonToken.VALUE_STRING)) {
-                return isJson(in.getText()) ? readColumn(in, context) : read(in.getText(), in, context);
+                return isJson(in.getString()) ? readColumn(in, context) : read(in.getString(), in, context);
             }
             if (!in.hasToken(JsonToken.END_OBJECT)) {
                 return super._deserializeTypedUsingDefaultImpl(in, context, buffered, failure);
             }
             TokenBuffer fields = buffered != null ? buffered : context.bufferForInputBuffering(in);
             fields.writeEndObject();
-            JsonParser again = fields.asParser(in);
+            JsonParser again = fields.asParser(context, in);
             again.nextToken();
-            return read(names(fields.asParser(in)), again, context);
+            return read(names(fields.asParser(context, in)), again, context);
         }
 
         /** The name of an enum constant cannot begin like JSON. */
@@ -175,9 +187,9 @@ public final class SealedJson extends NopAnnotationIntrospector {
         }
 
         /** Reads the JSON in a text, which a source gives for a column. */
-        private Object readColumn(JsonParser in, DeserializationContext context) throws IOException {
-            try (JsonParser inner = JSON.createParser(in.getText())) {
-                inner.setCodec(in.getCodec());
+        private Object readColumn(JsonParser in, DeserializationContext context) {
+            try (JsonParser inner = JSON.createParser(context, in.getString())) {
+
                 inner.nextToken();
                 Object value = deserializeTypedFromAny(inner, context);
                 if (inner.nextToken() != null) {
@@ -187,9 +199,9 @@ public final class SealedJson extends NopAnnotationIntrospector {
             }
         }
 
-        private static Set<String> names(JsonParser fields) throws IOException {
+        private static Set<String> names(JsonParser fields) {
             Set<String> names = new TreeSet<>();
-            while (fields.nextToken() == JsonToken.FIELD_NAME) {
+            while (fields.nextToken() == JsonToken.PROPERTY_NAME) {
                 names.add(fields.currentName());
                 fields.nextToken();
                 fields.skipChildren();
@@ -197,7 +209,7 @@ public final class SealedJson extends NopAnnotationIntrospector {
             return names;
         }
 
-        private Object read(Object shape, JsonParser in, DeserializationContext context) throws IOException {
+        private Object read(Object shape, JsonParser in, DeserializationContext context) {
             String name = members.nameOfShape(shape);
             if (name == null) {
                 return context.reportInputMismatch(

@@ -1,11 +1,6 @@
 package io.splashdam.streams.engine.values;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.databind.DatabindContext;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.SerializationConfig;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.jsontype.impl.TypeIdResolverBase;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -14,6 +9,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DatabindContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.jsontype.impl.TypeIdResolverBase;
 
 /**
  * Names the members of one sealed type, and recognizes them by their shapes. The shape of an object is the set of its
@@ -30,8 +31,8 @@ final class SealedMembers extends TypeIdResolverBase {
 
     private final Set<Class<?>> recognizable = new HashSet<>();
 
-    SealedMembers(JavaType sealed, SerializationConfig config) {
-        super(sealed, config.getTypeFactory());
+    SealedMembers(JavaType sealed, MapperConfig<?> config) {
+        super(sealed);
         Map<Class<?>, Set<Object>> shapes = new HashMap<>();
         for (Class<?> member : SealedTypes.members(sealed.getRawClass())) {
             String name = SealedTypes.nameOf(member);
@@ -48,16 +49,22 @@ final class SealedMembers extends TypeIdResolverBase {
         }
     }
 
-    private static Set<Object> shapes(Class<?> member, SerializationConfig config) {
+    private static Set<Object> shapes(Class<?> member, MapperConfig<?> config) {
         if (member.isEnum()) {
             return Stream.of(member.getEnumConstants())
                     .map(constant -> ((Enum<?>) constant).name())
                     .collect(Collectors.toSet());
         }
-        return Set.of(config.introspect(config.constructType(member)).findProperties().stream()
-                .filter(BeanPropertyDefinition::couldSerialize)
-                .map(BeanPropertyDefinition::getName)
-                .collect(Collectors.toSet()));
+        JavaType type = config.constructType(member);
+        ClassIntrospector classes = config.classIntrospectorInstance().forOperation(config);
+        return Set.of(
+                classes
+                        .introspectForSerialization(type, classes.introspectClassAnnotations(type))
+                        .findProperties()
+                        .stream()
+                        .filter(BeanPropertyDefinition::couldSerialize)
+                        .map(BeanPropertyDefinition::getName)
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns true if the shape of an object identifies its class. */
@@ -72,13 +79,13 @@ final class SealedMembers extends TypeIdResolverBase {
     }
 
     @Override
-    public String idFromValue(Object value) {
-        return idFromValueAndType(value, SealedTypes.classOf(value));
+    public String idFromValue(DatabindContext context, Object value) {
+        return idFromValueAndType(context, value, SealedTypes.classOf(value));
     }
 
     /** The subclass of a member that is not sealed is written, but cannot be read. */
     @Override
-    public String idFromValueAndType(@Nullable Object value, Class<?> type) {
+    public String idFromValueAndType(DatabindContext context, @Nullable Object value, Class<?> type) {
         String name = names.get(type);
         return name != null ? name : type.getSimpleName();
     }

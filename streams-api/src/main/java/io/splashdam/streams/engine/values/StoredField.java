@@ -1,11 +1,6 @@
 package io.splashdam.streams.engine.values;
 
-import com.fasterxml.jackson.databind.DeserializationConfig;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyName;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.util.ClassUtil;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyName;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Describes one of the {@link ClassFields} of a class. Immutable.
@@ -27,8 +28,8 @@ public record StoredField(Field field, JavaType type, List<String> names, boolea
         if (types == null) {
             return null;
         }
-        DeserializationConfig config = mapper.getDeserializationConfig();
-        Map<String, BeanPropertyDefinition> properties = properties(owner, config);
+        DeserializationConfig config = mapper.deserializationConfig();
+        Map<String, BeanPropertyDefinition> properties = properties(owner, mapper);
         List<StoredField> fields = new ArrayList<>();
         types.forEach((field, type) -> {
             BeanPropertyDefinition property = properties.get(field.getName());
@@ -44,10 +45,21 @@ public record StoredField(Field field, JavaType type, List<String> names, boolea
         return fields;
     }
 
-    private static Map<String, BeanPropertyDefinition> properties(JavaType owner, DeserializationConfig config) {
+    private static Map<String, BeanPropertyDefinition> properties(JavaType owner, ObjectMapper mapper) {
         Map<String, BeanPropertyDefinition> properties = new HashMap<>();
         try {
-            config.introspect(owner).findProperties().forEach(each -> properties.put(each.getInternalName(), each));
+            mapper._deserializationContext()
+                    .introspectBeanDescription(owner)
+                    .findProperties()
+                    .forEach(each -> properties.put(each.getInternalName(), each));
+            // For reading, Jackson gives an unwrapped parameter a name that depends on its position.
+            for (BeanPropertyDefinition written : mapper._serializationContext()
+                    .introspectBeanDescription(owner)
+                    .findProperties()) {
+                if (written.getAccessor() != null && written.getAccessor().hasAnnotation(JsonUnwrapped.class)) {
+                    properties.put(written.getInternalName(), written);
+                }
+            }
             return properties;
         } catch (RuntimeException e) {
             // A class that Jackson rejects can still be stored field by field.
@@ -58,7 +70,7 @@ public record StoredField(Field field, JavaType type, List<String> names, boolea
     private static List<String> names(BeanPropertyDefinition property, DeserializationConfig config) {
         List<String> names = new ArrayList<>(List.of(property.getName()));
         List<PropertyName> aliases =
-                config.getAnnotationIntrospector().findPropertyAliases(property.getPrimaryMember());
+                config.getAnnotationIntrospector().findPropertyAliases(config, property.getPrimaryMember());
         if (aliases != null) {
             aliases.forEach(alias -> names.add(alias.getSimpleName()));
         }

@@ -1,7 +1,5 @@
 package io.splashdam.tests.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.splashdam.app.Main;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * The container of one node, as an example in the distribution defines it.
@@ -28,7 +28,7 @@ record ContainerSpec(String host, int port, Map<String, String> environment, Lis
         Map<String, String> environment = environmentOfImage();
         service.get("environment")
                 .properties()
-                .forEach(each -> environment.put(each.getKey(), each.getValue().asText()));
+                .forEach(each -> environment.put(each.getKey(), each.getValue().asString()));
         return new ContainerSpec("node" + id, 19092, environment, expand(service.get("command"), Map.of()));
     }
 
@@ -42,15 +42,15 @@ record ContainerSpec(String host, int port, Map<String, String> environment, Lis
         environment.putAll(Map.of("SPLASHDAM_PORT", "tcp://10.0.0.1:9092", "SPLASHDAM_SERVICE_PORT_KAFKA", "9092"));
         for (JsonNode variable : container.get("env")) {
             String value = variable.has("value")
-                    ? expand(variable.get("value").asText(), environment)
-                    : fields.get(variable.at("/valueFrom/fieldRef/fieldPath").asText());
-            environment.put(variable.get("name").asText(), value);
+                    ? expand(variable.get("value").asString(), environment)
+                    : fields.get(variable.at("/valueFrom/fieldRef/fieldPath").asString());
+            environment.put(variable.get("name").asString(), value);
         }
         String host = "%s-%d.%s.default.svc"
                 .formatted(
-                        set.at("/metadata/name").asText(),
+                        set.at("/metadata/name").asString(),
                         id,
-                        set.at("/spec/serviceName").asText());
+                        set.at("/spec/serviceName").asString());
         return new ContainerSpec(host, 9092, environment, expand(container.get("args"), environment));
     }
 
@@ -96,7 +96,7 @@ record ContainerSpec(String host, int port, Map<String, String> environment, Lis
 
     private static List<String> expand(JsonNode array, Map<String, String> variables) {
         return array.valueStream()
-                .map(element -> expand(element.asText(), variables))
+                .map(element -> expand(element.asString(), variables))
                 .toList();
     }
 

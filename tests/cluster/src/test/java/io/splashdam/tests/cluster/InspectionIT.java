@@ -130,7 +130,7 @@ class InspectionIT extends ClusterFixture {
             Eventually.holds(
                     "the replicas are compacted differently",
                     () -> assertThat(Set.copyOf(Json.read(output("log-dirs --topic-list compacted -o json"))
-                                    .findValuesAsText("size_bytes")))
+                                    .findValuesAsString("size_bytes")))
                             .hasSizeGreaterThan(3));
         } finally {
             isDone.set(true);

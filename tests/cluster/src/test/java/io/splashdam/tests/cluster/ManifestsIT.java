@@ -3,7 +3,6 @@ package io.splashdam.tests.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.app.run.Tutorial;
 import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.broker.process.ReadOnlyMounts;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Follows docs/operating/deploying.md#kubernetes. Each {@link Pod} is a plain process, and a hosts file replaces DNS. */
 @Tag("soak")

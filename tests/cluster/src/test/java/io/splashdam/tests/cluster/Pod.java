@@ -2,8 +2,6 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.splashdam.app.Main;
 import io.splashdam.broker.process.ReadOnlyMounts;
 import java.io.IOException;
@@ -20,6 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Runs the container of a manifest as a plain process. The paths of its volumes get the prefix {@code root}, and it binds to
@@ -46,11 +46,11 @@ final class Pod implements AutoCloseable {
         this.root = Files.createDirectories(root);
         this.ip = ip;
         for (JsonNode variable : container.path("env")) {
-            String field = variable.at("/valueFrom/fieldRef/fieldPath").asText();
+            String field = variable.at("/valueFrom/fieldRef/fieldPath").asString();
             String ofField = field.equals("metadata.namespace") ? "default" : String.valueOf(index);
             environment.put(
-                    variable.get("name").asText(),
-                    field.isEmpty() ? expand(variable.get("value").asText()) : ofField);
+                    variable.get("name").asString(),
+                    field.isEmpty() ? expand(variable.get("value").asString()) : ofField);
         }
     }
 
@@ -67,12 +67,12 @@ final class Pod implements AutoCloseable {
     /** Creates the volumes. Kubernetes presents the files of a Secret as symbolic links through {@code ..data}. */
     void mount(Map<String, List<Path>> secrets) throws IOException {
         for (JsonNode mount : container.get("volumeMounts")) {
-            Path directory = Files.createDirectories(path(mount.get("mountPath").asText()));
+            Path directory = Files.createDirectories(path(mount.get("mountPath").asString()));
             for (JsonNode volume : spec.get("volumes")) {
                 if (volume.get("name").equals(mount.get("name")) && volume.has("secret")) {
                     Files.createDirectory(directory.resolve("..1"));
                     Files.createSymbolicLink(directory.resolve("..data"), Path.of("..1"));
-                    for (Path file : secrets.get(volume.at("/secret/secretName").asText())) {
+                    for (Path file : secrets.get(volume.at("/secret/secretName").asString())) {
                         String name = file.getFileName().toString();
                         Files.copy(file, directory.resolve("..1").resolve(name));
                         Files.createSymbolicLink(directory.resolve(name), Path.of("..data", name));
@@ -86,8 +86,8 @@ final class Pod implements AutoCloseable {
     /** Starts the process in the image's working directory, which is read-only. */
     void start(List<String> entrypoint, Path workingDirectory) throws IOException {
         List<String> words = new ArrayList<>(container.has("command") ? List.of() : entrypoint);
-        container.path("command").forEach(word -> words.add(word.asText()));
-        container.path("args").forEach(word -> words.add(word.asText()));
+        container.path("command").forEach(word -> words.add(word.asString()));
+        container.path("args").forEach(word -> words.add(word.asString()));
         words.replaceAll(word -> relocate(expand(word)));
         // The working directory must be entered again after it has been mounted.
         words.addAll(0, List.of("env", "--chdir=" + workingDirectory));
@@ -125,7 +125,7 @@ final class Pod implements AutoCloseable {
         String volumes = container
                 .get("volumeMounts")
                 .valueStream()
-                .map(mount -> Pattern.quote(mount.get("mountPath").asText()))
+                .map(mount -> Pattern.quote(mount.get("mountPath").asString()))
                 .collect(Collectors.joining("|"));
         return text.replaceAll(volumes, Matcher.quoteReplacement(root.toString()) + "$0")
                 .replaceAll("(//|=):", "$1" + ip + ":");
@@ -148,7 +148,7 @@ final class Pod implements AutoCloseable {
                     throw new IllegalStateException("Expected " + root + " to run, but it has exited: " + log());
                 }
                 URI uri = URI.create(
-                        "http://" + ip + ":" + port + probe.get("path").asText());
+                        "http://" + ip + ":" + port + probe.get("path").asString());
                 var page = (HttpURLConnection) uri.toURL().openConnection();
                 try {
                     assertThat(page.getResponseCode()).isEqualTo(HttpURLConnection.HTTP_OK);

@@ -3,7 +3,6 @@ package io.splashdam.tests.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.Programs;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.ObjectMapper;
 
 /** Runs the Prometheus of this machine with the alert rules of the distribution. */
 final class Prometheus implements AutoCloseable {

@@ -2,9 +2,6 @@ package io.splashdam.tests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.splashdam.app.run.Tutorial;
 import io.splashdam.broker.process.FreePorts;
 import io.splashdam.tests.cluster.NodeProcess.Roles;
@@ -23,6 +20,9 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Lets Prometheus evaluate the dashboard and the alert rules of the distribution. */
 class PrometheusIT extends ClusterFixture {
@@ -45,7 +45,7 @@ class PrometheusIT extends ClusterFixture {
 
     @Test
     void eachAlertFiresOnItsFaultAndNotBefore() throws Exception {
-        assertThat(Files.readString(RULE_TESTS)).contains(rules().findValuesAsText("alert"));
+        assertThat(Files.readString(RULE_TESTS)).contains(rules().findValuesAsString("alert"));
 
         Process promtool = Prometheus.start(directory, "promtool", "test", "rules", RULE_TESTS.toString());
 
@@ -99,7 +99,7 @@ class PrometheusIT extends ClusterFixture {
     private void awaitSeriesOfTheDashboard() throws IOException {
         List<String> queries = new ObjectMapper()
                 .readTree(Prometheus.MONITORING.resolve("dashboard.json").toFile())
-                .findValuesAsText("expr");
+                .findValuesAsString("expr");
         assertThat(queries).hasSizeGreaterThan(30);
         queries.forEach(query ->
                 prometheus.awaitResult(query.replace("$job", "splashdam.*").replace("$__rate_interval", "1m")));
@@ -107,7 +107,7 @@ class PrometheusIT extends ClusterFixture {
 
     /** A rule with a misspelled metric would never fire. */
     private void awaitSeriesOfTheRules() throws IOException {
-        METRIC.matcher(String.join(" ", rules().findValuesAsText("expr")))
+        METRIC.matcher(String.join(" ", rules().findValuesAsString("expr")))
                 .results()
                 .filter(metric -> !METRICS_OF_TLS.contains(metric.group()))
                 .forEach(metric -> prometheus.awaitResult(metric.group()));

@@ -23,7 +23,7 @@ class SeveralWorkersIT extends WithPlugins {
         return Json.read(http("GET", url + "/connectors/" + connector + "/status")
                         .body())
                 .at("/tasks/0/worker_id")
-                .asText();
+                .asString();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.splashdam.connect.internal.http.sink;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.connect.internal.parse.JsonText;
 import io.splashdam.pipeline.connector.SinkRecord;
 import java.io.ByteArrayOutputStream;
@@ -8,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Converts records to operations of the bulk API, with the settings of a {@code BulkIndex}, which documents them. Pure. */
 public record BulkOperations(String index, boolean isKeyIgnored, NullValues nullValues, boolean isDataStream) {

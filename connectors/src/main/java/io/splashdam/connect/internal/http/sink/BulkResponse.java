@@ -1,11 +1,11 @@
 package io.splashdam.connect.internal.http.sink;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Parses the response to a bulk request, which contains a result for each operation. Pure. */
 final class BulkResponse {
@@ -72,20 +72,21 @@ final class BulkResponse {
     }
 
     private static Item item(String operation, JsonNode item) {
-        int status = item.path("status").asInt();
+        int status = item.path("status").asInt(0);
         JsonNode error = item.path("error");
-        boolean isOfIndex = INDEX_ERRORS.contains(error.path("type").asText())
-                || OF_INDEX.matcher(error.path("reason").asText()).find();
-        boolean lacksShards = SHARD_LIMIT.matcher(error.path("reason").asText()).find();
+        boolean isOfIndex = INDEX_ERRORS.contains(error.path("type").asString(""))
+                || OF_INDEX.matcher(error.path("reason").asString("")).find();
+        boolean lacksShards =
+                SHARD_LIMIT.matcher(error.path("reason").asString("")).find();
         Outcome outcome = isOfIndex
                 ? Outcome.INDEX_ERROR
                 : lacksShards
                         ? Outcome.TRY_LATER
-                        : outcome(operation, status, error.path("type").asText());
+                        : outcome(operation, status, error.path("type").asString(""));
         String reason = outcome == Outcome.WRITTEN
                 ? ""
-                : status + " " + error.path("type").asText() + ": "
-                        + error.path("reason").asText();
+                : status + " " + error.path("type").asString("") + ": "
+                        + error.path("reason").asString("");
         return new Item(outcome, Text.firstLine(reason));
     }
 

@@ -2,7 +2,6 @@ package io.splashdam.connect.internal.jdbc.sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.splashdam.connect.internal.jdbc.sql.BinaryText;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.internal.row.BadRowException;
@@ -22,6 +21,7 @@ import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Converts the values of JSON whose text PostgreSQL does not read: arrays, remote years, and Debezium's forms
@@ -59,7 +59,7 @@ final class PostgresText {
         checkCharacters(column, value.toString());
         if (kind == Kind.JSON && value instanceof String text && type.matches("jsonb?")) {
             // A text of a union is a JSON string, and not a document.
-            return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+            return '"' + new String(JsonStringEncoder.getInstance().quoteAsCharArray(text)) + '"';
         }
         if (kind == Kind.BYTES && !column.column().isBinary() && code != Types.VARCHAR && code != Types.CHAR) {
             return textOfUnknownType(column, value);

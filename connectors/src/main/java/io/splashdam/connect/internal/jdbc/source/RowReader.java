@@ -1,7 +1,5 @@
 package io.splashdam.connect.internal.jdbc.source;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.splashdam.connect.internal.jdbc.sql.ColumnTypes;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseColumn;
 import io.splashdam.connect.internal.jdbc.sql.DatabaseTable;
@@ -22,13 +20,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Converts the rows of a table to JSON objects with a field per column. The query selects all columns of the table,
  * followed by the {@linkplain SourceColumn#expression expressions} of some of them.
  */
 final class RowReader {
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final JsonFactory JSON =
+            JsonFactory.builderWithJackson2Defaults().build();
 
     private final List<SourceColumn> columns = new ArrayList<>();
     private final List<Integer> indexes = new ArrayList<>();
@@ -118,11 +120,11 @@ final class RowReader {
     /** Returns some columns of the current row as a JSON object. */
     byte[] json(ResultSet row, List<DatabaseColumn> wanted) throws SQLException, IOException, BadRowException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-        try (JsonGenerator json = JSON.createGenerator(bytes)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), bytes)) {
             json.writeStartObject();
             for (DatabaseColumn column : wanted) {
                 Object value = field(row, column);
-                json.writeFieldName(column.name());
+                json.writeName(column.name());
                 if (value == null) {
                     json.writeNull();
                 } else if (value instanceof Literal literal) {
