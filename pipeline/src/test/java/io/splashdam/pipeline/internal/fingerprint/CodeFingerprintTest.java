@@ -1,29 +1,23 @@
 package io.splashdam.pipeline.internal.fingerprint;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.splashdam.pipeline.internal.fingerprint.Programs.compile;
+import static io.splashdam.pipeline.internal.fingerprint.Programs.hashes;
+import static io.splashdam.pipeline.internal.fingerprint.Programs.source;
+import static io.splashdam.pipeline.internal.fingerprint.Programs.topologies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.splashdam.pipeline.internal.graph.ApplicationLoader;
-import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.Topology;
-import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
-import org.apache.kafka.common.serialization.Serde;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,9 +88,7 @@ class CodeFingerprintTest {
     /** Each version has its own package, so that one run of the compiler is enough. */
     @BeforeAll
     static void compileAllVersions() throws Exception {
-        try (InputStream in = CodeFingerprintTest.class.getResourceAsStream("Trips.txt")) {
-            program = new String(in.readAllBytes(), UTF_8);
-        }
+        program = source("Trips.txt");
         Map<String, String> versions = new TreeMap<>(Map.of("original", program));
         for (Edit edit : EDITS) {
             assertThat(program).contains(edit.before);
@@ -104,42 +96,6 @@ class CodeFingerprintTest {
         }
         compile(directory, versions);
         original = hashes(directory, "original");
-    }
-
-    private static void compile(Path target, Map<String, String> versions, String... options) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of(options));
-        String classPath = String.join(
-                File.pathSeparator,
-                Stream.of(Topology.class, CodeFingerprint.class, JsonProperty.class, Serde.class, StoreSpec.class)
-                        .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
-                        .map(location ->
-                                Path.of(URI.create(location.toString())).toString())
-                        .toList());
-        arguments.addAll(List.of("-proc:none", "-nowarn", "-cp", classPath, "-d", target.toString()));
-        for (Map.Entry<String, String> version : versions.entrySet()) {
-            Path file =
-                    Files.createDirectories(target.resolve(version.getKey())).resolve("Trips.java");
-            Files.writeString(file, "package " + version.getKey() + "; " + version.getValue());
-            arguments.add(file.toString());
-        }
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
-                .isZero();
-    }
-
-    private static Map<String, String> hashes(Path classes, String version) throws Exception {
-        try (var loader = new ApplicationLoader(new URL[] {classes.toUri().toURL()})) {
-            Map<String, String> hashes = new TreeMap<>();
-            topologies(loader, version)
-                    .forEach((name, topology) ->
-                            hashes.put(name, CodeFingerprint.of(topology).orElseThrow()));
-            return hashes;
-        }
-    }
-
-    @SuppressWarnings("unchecked")
-    private static Map<String, Topology> topologies(ClassLoader loader, String version) throws Exception {
-        return (Map<String, Topology>)
-                loader.loadClass(version + ".Trips").getMethod("topologies").invoke(null);
     }
 
     static List<Edit> edits() {
@@ -158,10 +114,7 @@ class CodeFingerprintTest {
 
     @Test
     void codeBehindMethodHandlesAndInterfacesCounts(@TempDir Path other) throws Exception {
-        String handles;
-        try (InputStream in = CodeFingerprintTest.class.getResourceAsStream("Handles.txt")) {
-            handles = new String(in.readAllBytes(), UTF_8);
-        }
+        String handles = source("Handles.txt");
         String unchanged = handles.replace("FACTOR", "7");
         compile(other, Map.of("first", unchanged, "same", unchanged, "edited", handles.replace("FACTOR", "8")));
         Map<String, String> first = hashes(other, "first");
