@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.fingerprint;
 
+import java.lang.classfile.Opcode;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -7,8 +8,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.AbstractInsnNode;
 
 /** Describes what a method, or a part of one, does to fields and collections. Owned by the thread that hashes. */
 final class Body {
@@ -89,27 +88,21 @@ final class Body {
     }
 
     /** Notes whether instructions assign elements of an existing array. The initializer of a new one has a DUP for each. */
-    void findArrayWrites(List<AbstractInsnNode> steps) {
+    void findArrayWrites(List<Step> steps) {
         int writes = 0;
-        int previous = Opcodes.NOP;
-        for (AbstractInsnNode step : steps) {
-            int opcode = step.getOpcode();
-            boolean mayContinueArray =
-                    previous == Opcodes.NEWARRAY || previous == Opcodes.ANEWARRAY || isArrayWrite(previous);
-            if (isArrayWrite(opcode)) {
+        boolean mayContinueArray = false;
+        for (Step step : steps) {
+            Opcode opcode = step.opcode();
+            if (step.writesArray()) {
                 writes++;
-            } else if (opcode == Opcodes.DUP && mayContinueArray) {
+            } else if (opcode == Opcode.DUP && mayContinueArray) {
                 writes--;
             }
-            previous = opcode < 0 ? previous : opcode;
+            mayContinueArray = opcode == Opcode.NEWARRAY || opcode == Opcode.ANEWARRAY || step.writesArray();
         }
         if (writes > 0) {
             changed.add(Container.ARRAY);
         }
-    }
-
-    private static boolean isArrayWrite(int opcode) {
-        return opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
     }
 
     /** Returns some bodies, and all that they call directly or indirectly. */

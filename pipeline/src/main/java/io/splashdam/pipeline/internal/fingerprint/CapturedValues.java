@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.fingerprint;
 
 import io.splashdam.pipeline.internal.fingerprint.ReachedCode.StaticField;
+import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -17,9 +18,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.serialization.Serdes;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.FieldNode;
 
 /**
  * Describes the values that a topology has been given: its windows and limits, and the variables and fields that its
@@ -92,18 +90,17 @@ final class CapturedValues {
 
     /** Reading a field initializes its class, which should not happen for a client of a database, for example. */
     private boolean mayHaveOwnValue(StaticField each) {
-        FieldNode field = each.field();
-        if (field.value != null || (field.access & (Opcodes.ACC_SYNTHETIC | Opcodes.ACC_ENUM)) != 0) {
+        UserField field = each.field();
+        if (field.constant() != null || field.isSynthetic() || field.has(AccessFlag.ENUM)) {
             return false;
         }
         if (Body.withCallees(List.of(each.initializer())).stream().anyMatch(body -> body.isUnrepeatable)) {
             return false;
         }
-        Type type = Type.getType(field.desc);
-        if ((field.access & Opcodes.ACC_FINAL) == 0 || type.getSort() != Type.OBJECT) {
+        if (!field.has(AccessFlag.FINAL) || !field.descriptor.startsWith("L")) {
             return true;
         }
-        String name = type.getInternalName();
+        String name = field.descriptor.substring(1, field.descriptor.length() - 1);
         return name.matches("java/(lang|math|time|util)/.*") || classes.find(name) != null;
     }
 
@@ -170,7 +167,7 @@ final class CapturedValues {
 
     /** Returns the class that has created a lambda, or the one that a proxy extends, or else the class itself. */
     private static String host(Class<?> type) {
-        String name = type.getName().replace('.', '/');
+        String name = UserClasses.nameOf(type);
         if (type.isHidden() && name.contains(LAMBDA)) {
             return name.substring(0, name.indexOf(LAMBDA));
         }

@@ -10,7 +10,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.objectweb.asm.Type;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +45,7 @@ public final class CodeFingerprint {
     public static Optional<String> of(Class<?> type) {
         return ifReadable(() -> {
             ReachedCode code = new ReachedCode(new UserClasses(List.of(type)), false);
-            String name = code.descriptor(Type.getDescriptor(type));
+            String name = code.descriptor(type.descriptorString());
             code.complete();
             return name + code.text();
         });

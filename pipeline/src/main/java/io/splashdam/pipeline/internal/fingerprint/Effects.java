@@ -7,7 +7,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.objectweb.asm.Type;
 
 /**
  * Tells parameters from state. A field or a collection that a function changes is a counter or a cache, whose value
@@ -66,7 +65,7 @@ final class Effects {
     }
 
     private static String name(Field field) {
-        return name(Type.getInternalName(field.getDeclaringClass()), field.getName());
+        return name(UserClasses.nameOf(field.getDeclaringClass()), field.getName());
     }
 
     static String name(String owner, String field) {

@@ -1,6 +1,8 @@
 package io.splashdam.pipeline.internal.fingerprint;
 
 import io.splashdam.streams.engine.pipeline.TopologyCode;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -11,12 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Collects the classes and lambdas of the objects in a topology. The statements that have built it do not reach those
@@ -42,17 +38,17 @@ final class FoundCode {
     private boolean hasHiddenLambdas;
 
     void addType(Class<?> type) {
-        types.add(Type.getInternalName(type));
+        types.add(UserClasses.nameOf(type));
     }
 
     void addLambda(String host, Class<?> lambda) {
         StringBuilder descriptor = new StringBuilder("(");
         for (Field captured : lambda.getDeclaredFields()) {
             if (!Modifier.isStatic(captured.getModifiers())) {
-                descriptor.append(Type.getDescriptor(captured.getType()));
+                descriptor.append(captured.getType().descriptorString());
             }
         }
-        descriptor.append(')').append(Type.getDescriptor(lambda.getInterfaces()[0]));
+        descriptor.append(')').append(lambda.getInterfaces()[0].descriptorString());
         lambdas.computeIfAbsent(host, any -> new TreeMap<>())
                 .computeIfAbsent(descriptor.toString(), any -> new HashSet<>())
                 .add(lambda);
@@ -74,7 +70,7 @@ final class FoundCode {
         }
         code.complete();
         for (Map.Entry<String, Map<String, Set<Class<?>>>> entry : lambdas.entrySet()) {
-            ClassNode host = Objects.requireNonNull(classes.find(entry.getKey()));
+            UserClass host = Objects.requireNonNull(classes.find(entry.getKey()));
             entry.getValue().forEach((descriptor, found) -> addLambdas(code, host, descriptor, found.size()));
             if (hasHiddenLambdas) {
                 addLambdas(code, host, HIDDEN, Integer.MAX_VALUE);
@@ -82,15 +78,16 @@ final class FoundCode {
         }
     }
 
-    private record Creation(MethodNode method, AbstractInsnNode step) {}
+    private record Creation(UserMethod method, Step step) {}
 
     /** @param count how many lambdas with this descriptor the topology has */
-    private static void addLambdas(ReachedCode code, ClassNode host, String descriptor, int count) {
+    private static void addLambdas(ReachedCode code, UserClass host, String descriptor, int count) {
         List<Creation> unreached = new ArrayList<>();
         int reached = 0;
-        for (MethodNode method : host.methods) {
-            for (AbstractInsnNode step : method.instructions) {
-                if (!(step instanceof InvokeDynamicInsnNode call) || !call.desc.contains(descriptor)) {
+        for (UserMethod method : host.methods) {
+            for (Step step : method.steps()) {
+                if (!(step.instruction instanceof InvokeDynamicInstruction call)
+                        || !call.type().stringValue().contains(descriptor)) {
                     continue;
                 }
                 if (code.hasLambda(step)) {
@@ -104,7 +101,7 @@ final class FoundCode {
             return;
         }
         List<Creation> candidates = new ArrayList<>(unreached);
-        candidates.removeIf(creation -> isUsedElsewhere(host, creation));
+        candidates.removeIf(FoundCode::isUsedElsewhere);
         boolean isOneMissing = reached + candidates.size() < count && !descriptor.equals(HIDDEN);
         for (Creation creation : isOneMissing ? unreached : candidates) {
             code.addSteps(creation.method(), List.of(creation.step()));
@@ -112,11 +109,11 @@ final class FoundCode {
         code.complete();
     }
 
-    private static boolean isUsedElsewhere(ClassNode host, Creation creation) {
-        if (TopologyCode.takesPartOfTopology(creation.method().desc)) {
+    private static boolean isUsedElsewhere(Creation creation) {
+        if (TopologyCode.takesPartOfTopology(creation.method().descriptor)) {
             return true;
         }
-        for (Statement statement : Statement.of(host, creation.method())) {
+        for (Statement statement : Statement.of(creation.method())) {
             int index = statement.steps.indexOf(creation.step());
             if (index >= 0) {
                 return statement.callsDsl() || hasOtherReceiver(statement.steps.subList(index, statement.steps.size()));
@@ -125,10 +122,10 @@ final class FoundCode {
         return false;
     }
 
-    private static boolean hasOtherReceiver(List<AbstractInsnNode> following) {
-        for (AbstractInsnNode step : following) {
-            if (step instanceof MethodInsnNode call) {
-                return OTHER_RECEIVERS.stream().anyMatch(call.owner::startsWith);
+    private static boolean hasOtherReceiver(List<Step> following) {
+        for (Step step : following) {
+            if (step.instruction instanceof InvokeInstruction) {
+                return OTHER_RECEIVERS.stream().anyMatch(step.calledClass()::startsWith);
             }
         }
         return false;

@@ -1,30 +1,33 @@
 package io.splashdam.pipeline.internal.fingerprint;
 
+import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.instruction.ConstantInstruction.ArgumentConstantInstruction;
+import java.lang.classfile.instruction.ConstantInstruction.LoadConstantInstruction;
+import java.lang.classfile.instruction.DiscontinuedInstruction.RetInstruction;
+import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.IncrementInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.NewMultiArrayInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
+import java.lang.classfile.instruction.NewReferenceArrayInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.classfile.instruction.SwitchCase;
+import java.lang.classfile.instruction.TableSwitchInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.ClassDesc;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.objectweb.asm.ConstantDynamic;
-import org.objectweb.asm.Handle;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.AnnotationNode;
-import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.IincInsnNode;
-import org.objectweb.asm.tree.IntInsnNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LdcInsnNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.MultiANewArrayInsnNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
-import org.objectweb.asm.tree.TryCatchBlockNode;
-import org.objectweb.asm.tree.TypeInsnNode;
-import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Describes the instructions of one method without debug information, and reaches the code that they use. Used once, by
@@ -43,13 +46,16 @@ final class InstructionText {
 
     private final ReachedCode code;
     private final Body body;
-    private final MethodNode method;
+    private final UserMethod method;
     private final StringBuilder text = new StringBuilder();
-    private final Map<LabelNode, Integer> labels = new HashMap<>();
+
+    /** The numbers of the positions that jumps and exception handlers refer to. */
+    private final Map<Integer, Integer> labels = new HashMap<>();
+
     private final Map<Integer, Integer> variables = new HashMap<>();
     private boolean hasConcatenation;
 
-    InstructionText(ReachedCode code, Body body, MethodNode method) {
+    InstructionText(ReachedCode code, Body body, UserMethod method) {
         this.code = code;
         this.body = body;
         this.method = method;
@@ -57,145 +63,144 @@ final class InstructionText {
 
     /** Describes the whole method. */
     String ofMethod() {
-        text.append(code.descriptor(method.desc));
-        text.append(AnnotationText.of(method.visibleAnnotations, code));
-        if (method.visibleParameterAnnotations != null) {
-            for (List<AnnotationNode> ofParameter : method.visibleParameterAnnotations) {
-                text.append(',').append(AnnotationText.of(ofParameter, code));
-            }
+        text.append(code.descriptor(method.descriptor));
+        text.append(AnnotationText.of(method.model, code));
+        text.append(AnnotationText.ofParameters(method.model, code));
+        for (ExceptionCatch block : method.handlers()) {
+            text.append(" try").append(List.of(label(block.tryStart()), label(block.tryEnd()), label(block.handler())));
+            block.catchType().ifPresent(type -> text.append(type(type)));
         }
-        for (TryCatchBlockNode block : method.tryCatchBlocks) {
-            text.append(" try").append(List.of(label(block.start), label(block.end), label(block.handler)));
-            text.append(block.type == null ? "" : code.type(block.type));
-        }
-        return ofPart(List.of(method.instructions.toArray()));
-    }
-
-    /** Describes some of its instructions. */
-    String ofPart(List<AbstractInsnNode> steps) {
-        for (AbstractInsnNode step : steps) {
-            Statement.targets(step).forEach(this::label);
-            hasConcatenation |= step instanceof InvokeDynamicInsnNode call
-                    && call.bsm.getOwner().equals(CONCATENATION);
-        }
-        body.findArrayWrites(steps);
-        for (AbstractInsnNode step : steps) {
-            if (step instanceof LabelNode label && labels.containsKey(label)) {
-                text.append(" label").append(label(label));
-            } else if (step instanceof MethodInsnNode call) {
-                addCall(call);
-            } else if (step.getOpcode() >= 0 && !isNameForKotlin(step)) {
-                text.append(' ').append(step.getOpcode()).append(':').append(operands(step));
-            }
-        }
+        addSteps(method.steps());
+        addLabelAt(method.endPosition());
         return text.toString();
     }
 
-    private int label(LabelNode label) {
-        labels.putIfAbsent(label, labels.size());
-        return Objects.requireNonNull(labels.get(label));
+    /** Describes some of its instructions. */
+    String ofPart(List<Step> steps) {
+        addSteps(steps);
+        return text.toString();
     }
 
-    private void addCall(MethodInsnNode call) {
-        String signature = call.name + call.desc;
+    private void addSteps(List<Step> steps) {
+        for (Step step : steps) {
+            step.targets.forEach(this::label);
+            hasConcatenation |= step.instruction instanceof InvokeDynamicInstruction call && isConcatenation(call);
+        }
+        body.findArrayWrites(steps);
+        for (Step step : steps) {
+            addLabelAt(step.position);
+            if (step.instruction instanceof InvokeInstruction call) {
+                addCall(call);
+            } else if (!isNameForKotlin(step)) {
+                text.append(' ')
+                        .append(step.generalOpcode().bytecode())
+                        .append(':')
+                        .append(operands(step));
+            }
+        }
+    }
+
+    private int label(Label label) {
+        return label(method.position(label));
+    }
+
+    private int label(int position) {
+        labels.putIfAbsent(position, labels.size());
+        return Objects.requireNonNull(labels.get(position));
+    }
+
+    private void addLabelAt(int position) {
+        if (labels.containsKey(position)) {
+            text.append(" label").append(label(position));
+        }
+    }
+
+    private void addCall(InvokeInstruction call) {
+        String owner = call.owner().asInternalName();
+        String name = call.name().stringValue();
+        String descriptor = call.type().stringValue();
+        String signature = name + descriptor;
         // Newer compilers convert the parts of a concatenation themselves.
-        if (hasConcatenation && call.owner.equals("java/lang/String") && signature.equals(VALUE_OF)) {
+        if (hasConcatenation && owner.equals("java/lang/String") && signature.equals(VALUE_OF)) {
             return;
         }
-        if (OF_OBJECT.contains(signature) && call.getOpcode() != Opcodes.INVOKESPECIAL) {
-            text.append(' ').append(call.name);
+        if (OF_OBJECT.contains(signature) && call.opcode() != Opcode.INVOKESPECIAL) {
+            text.append(' ').append(name);
             return;
         }
-        text.append(call.getOpcode() == Opcodes.INVOKESPECIAL ? " special " : " call ");
-        text.append(code.call(body, call.owner, call.name, call.desc));
+        text.append(call.opcode() == Opcode.INVOKESPECIAL ? " special " : " call ");
+        text.append(code.call(body, owner, name, descriptor));
     }
 
     /** Kotlin's checks for null contain the names of variables. */
-    private static boolean isNameForKotlin(AbstractInsnNode step) {
-        return step instanceof LdcInsnNode
-                && step.getNext() instanceof MethodInsnNode call
-                && call.owner.equals("kotlin/jvm/internal/Intrinsics")
-                && call.name.startsWith("checkNotNull");
+    private static boolean isNameForKotlin(Step step) {
+        return step.instruction instanceof LoadConstantInstruction
+                && step.next instanceof InvokeInstruction call
+                && call.owner().name().equalsString("kotlin/jvm/internal/Intrinsics")
+                && call.name().stringValue().startsWith("checkNotNull");
     }
 
-    private String operands(AbstractInsnNode step) {
-        return switch (step) {
-            case VarInsnNode local -> variable(local.var);
-            case IincInsnNode increment -> variable(increment.var) + "+" + increment.incr;
-            case IntInsnNode push -> String.valueOf(push.operand);
-            case LdcInsnNode load -> constant(load.cst);
-            case TypeInsnNode use -> code.type(use.desc);
-            case MultiANewArrayInsnNode array -> code.descriptor(array.desc) + array.dims;
-            case FieldInsnNode field -> code.access(body, field, method.name.equals("<init>"));
-            case InvokeDynamicInsnNode call -> dynamicCall(call);
+    private String operands(Step step) {
+        return switch (step.instruction) {
+            case LoadInstruction load -> variable(load.slot());
+            case StoreInstruction store -> variable(store.slot());
+            case RetInstruction ret -> variable(ret.slot());
+            case IncrementInstruction increment -> variable(increment.slot()) + "+" + increment.constant();
+            case ArgumentConstantInstruction push -> String.valueOf(push.constantValue());
+            case LoadConstantInstruction load -> ConstantText.of(load.constantEntry(), code);
+            case NewObjectInstruction creation -> type(creation.className());
+            case NewPrimitiveArrayInstruction array ->
+                String.valueOf(array.typeKind().newarrayCode());
+            case NewReferenceArrayInstruction array -> type(array.componentType());
+            case NewMultiArrayInstruction array -> type(array.arrayType()) + array.dimensions();
+            case TypeCheckInstruction check -> type(check.type());
+            case FieldInstruction field -> code.access(body, field, method.name.equals("<init>"));
+            case InvokeDynamicInstruction call -> dynamicCall(step, call);
+            case TableSwitchInstruction table -> table.lowValue() + jumps(step);
+            case LookupSwitchInstruction lookup ->
+                lookup.cases().stream().map(SwitchCase::caseValue).toList() + jumps(step);
             default -> jumps(step);
         };
     }
 
+    private String type(ClassEntry type) {
+        return code.type(type.asInternalName());
+    }
+
     /** Numbers the variables in the order of their use, because other statements of the method also take slots. */
     private String variable(int slot) {
-        int slotsWithThis = Type.getArgumentsAndReturnSizes(method.desc) >> 2;
-        int parameterSlots = (method.access & Opcodes.ACC_STATIC) == 0 ? slotsWithThis : slotsWithThis - 1;
-        if (slot < parameterSlots) {
+        if (slot < method.parameterSlots()) {
             return "parameter" + slot;
         }
         variables.putIfAbsent(slot, variables.size());
         return "variable" + variables.get(slot);
     }
 
-    private String jumps(AbstractInsnNode step) {
+    private String jumps(Step step) {
         StringBuilder jumps = new StringBuilder();
-        if (step instanceof TableSwitchInsnNode table) {
-            jumps.append(table.min);
-        } else if (step instanceof LookupSwitchInsnNode lookup) {
-            jumps.append(lookup.keys);
-        }
-        for (LabelNode target : Statement.targets(step)) {
+        for (int target : step.targets) {
             jumps.append('>').append(label(target));
         }
         return jumps.toString();
     }
 
-    private String dynamicCall(InvokeDynamicInsnNode call) {
-        code.onLambda(call);
-        StringBuilder parts = new StringBuilder(call.name);
-        if (call.bsm.getOwner().equals(CONCATENATION)) {
-            for (Type part : Type.getArgumentTypes(call.desc)) {
-                parts.append(part.getSort() < Type.ARRAY ? part.getDescriptor() : "L");
+    private String dynamicCall(Step step, InvokeDynamicInstruction call) {
+        code.onLambda(step);
+        StringBuilder parts = new StringBuilder(call.name().stringValue());
+        if (isConcatenation(call)) {
+            for (ClassDesc part : call.typeSymbol().parameterList()) {
+                parts.append(part.isPrimitive() ? part.descriptorString() : "L");
             }
         } else {
-            parts.append(code.descriptor(call.desc));
+            parts.append(code.descriptor(call.type().stringValue()));
         }
-        for (Object argument : call.bsmArgs) {
-            parts.append(',').append(constant(argument));
-        }
-        return parts.toString();
+        return parts.append(ConstantText.ofArguments(call.invokedynamic(), code))
+                .toString();
     }
 
-    private String constant(Object value) {
-        return switch (value) {
-            case Type type -> code.descriptor(type.getDescriptor());
-            case Handle handle -> handle(handle);
-            case ConstantDynamic dynamic -> {
-                StringBuilder parts = new StringBuilder(dynamic.getName());
-                for (int i = 0; i < dynamic.getBootstrapMethodArgumentCount(); i++) {
-                    parts.append(',').append(constant(dynamic.getBootstrapMethodArgument(i)));
-                }
-                yield parts.toString();
-            }
-            default -> PlainValues.quoted(value);
-        };
-    }
-
-    private String handle(Handle handle) {
-        // The generated methods of a record have handles of its fields, which the class describes.
-        if (handle.getTag() <= Opcodes.H_PUTSTATIC) {
-            return handle.getName();
-        }
-        if (handle.getTag() == Opcodes.H_NEWINVOKESPECIAL) {
-            // Like the instruction NEW, this creates an object whose methods others call through its interfaces.
-            var _ = code.type(handle.getOwner());
-        }
-        return code.call(code.newFunction(), handle.getOwner(), handle.getName(), handle.getDesc());
+    private static boolean isConcatenation(InvokeDynamicInstruction call) {
+        MemberRefEntry bootstrap =
+                call.invokedynamic().bootstrap().bootstrapMethod().reference();
+        return bootstrap.owner().name().equalsString(CONCATENATION);
     }
 }

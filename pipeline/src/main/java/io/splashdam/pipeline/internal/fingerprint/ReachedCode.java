@@ -1,6 +1,9 @@
 package io.splashdam.pipeline.internal.fingerprint;
 
 import io.splashdam.streams.engine.pipeline.TopologyCode.Caller;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.reflect.AccessFlag;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,13 +18,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.FieldNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Describes all code of the user that some statements can reach. Methods, classes and static fields are numbered in the
@@ -35,20 +31,20 @@ final class ReachedCode {
     private final StringBuilder text = new StringBuilder();
     private final Deque<Runnable> undescribed = new ArrayDeque<>();
     private final List<Body> bodies = new ArrayList<>();
-    private final Map<MethodNode, Body> methods = new HashMap<>();
-    private final Map<FieldNode, StaticField> staticFields = new LinkedHashMap<>();
-    private final Map<ClassNode, Integer> types = new LinkedHashMap<>();
+    private final Map<UserMethod, Body> methods = new HashMap<>();
+    private final Map<UserField, StaticField> staticFields = new LinkedHashMap<>();
+    private final Map<UserClass, Integer> types = new LinkedHashMap<>();
 
     /** The called methods that a subclass can override. */
-    private final Set<MethodNode> overridable = new LinkedHashSet<>();
+    private final Set<UserMethod> overridable = new LinkedHashSet<>();
 
-    private final Set<AbstractInsnNode> lambdas = new HashSet<>();
+    private final Set<Step> lambdas = new HashSet<>();
 
     /** The descriptors of the callers and of the fields that the code uses. */
     private final Set<String> inputs = new HashSet<>();
 
     /** Describes a static field that the code uses. */
-    record StaticField(ClassNode owner, FieldNode field, Body initializer) {}
+    record StaticField(UserClass owner, UserField field, Body initializer) {}
 
     /** @param hasNames true if the simple names of classes count. They are a part of the text of a record, for example */
     ReachedCode(UserClasses classes, boolean hasNames) {
@@ -58,14 +54,14 @@ final class ReachedCode {
 
     /** Adds the statements with which a method has built the topology. */
     void addCaller(Caller caller) {
-        ClassNode type = Objects.requireNonNull(classes.find(Type.getInternalName(caller.type())));
-        MethodNode method = Objects.requireNonNull(UserClasses.method(type, caller.method(), caller.descriptor()));
-        inputs.add(method.desc);
+        UserClass type = Objects.requireNonNull(classes.find(UserClasses.nameOf(caller.type())));
+        UserMethod method = Objects.requireNonNull(type.method(caller.method(), caller.descriptor()));
+        inputs.add(method.descriptor);
         addSteps(method, Slice.ofLines(type, method, caller.lines()));
     }
 
     /** Adds some instructions of a method that have contributed to the topology. */
-    void addSteps(MethodNode method, List<AbstractInsnNode> steps) {
+    void addSteps(UserMethod method, List<Step> steps) {
         Body body = newBody();
         body.isCaller = true;
         line("caller", body.number, new InstructionText(this, body, method).ofPart(steps));
@@ -91,7 +87,7 @@ final class ReachedCode {
     }
 
     /** Returns true if the instruction that creates a lambda has been reached. */
-    boolean hasLambda(AbstractInsnNode creation) {
+    boolean hasLambda(Step creation) {
         return lambdas.contains(creation);
     }
 
@@ -100,7 +96,7 @@ final class ReachedCode {
         return inputs.stream().anyMatch(input -> input.contains(typeDescriptor));
     }
 
-    void onLambda(AbstractInsnNode creation) {
+    void onLambda(Step creation) {
         lambdas.add(creation);
     }
 
@@ -123,8 +119,8 @@ final class ReachedCode {
 
     /** Reaches a method, and returns the text that stands for it. */
     String call(Body caller, String owner, String name, String descriptor) {
-        for (ClassNode type : classes.hierarchy(owner)) {
-            MethodNode method = UserClasses.method(type, name, descriptor);
+        for (UserClass type : classes.hierarchy(owner)) {
+            UserMethod method = type.method(name, descriptor);
             if (method != null) {
                 Body callee = method(method);
                 caller.callees.add(callee);
@@ -138,12 +134,12 @@ final class ReachedCode {
         return type(owner) + "." + name + descriptor(descriptor);
     }
 
-    private static boolean canBeOverridden(MethodNode method) {
-        return (method.access & (Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE)) == 0 && !method.name.equals("<init>");
+    private static boolean canBeOverridden(UserMethod method) {
+        return method.isOfObjects() && !method.name.equals("<init>");
     }
 
-    private void addOverride(ClassNode type, MethodNode called) {
-        MethodNode own = UserClasses.method(type, called.name, called.desc);
+    private void addOverride(UserClass type, UserMethod called) {
+        UserMethod own = type.method(called.name, called.descriptor);
         if (own != null && !own.equals(called)) {
             Body override = method(own);
             method(called).callees.add(override);
@@ -152,7 +148,7 @@ final class ReachedCode {
     }
 
     /** Reaches a method of the user. */
-    Body method(MethodNode method) {
+    Body method(UserMethod method) {
         Body known = methods.get(method);
         if (known != null) {
             return known;
@@ -164,31 +160,34 @@ final class ReachedCode {
     }
 
     /** Reaches a field, and returns the text that stands for it. */
-    String access(Body body, FieldInsnNode step, boolean isInConstructor) {
-        inputs.add(step.desc);
-        for (ClassNode type : classes.hierarchy(step.owner)) {
-            FieldNode field = UserClasses.field(type, step.name);
+    String access(Body body, FieldInstruction step, boolean isInConstructor) {
+        inputs.add(step.type().stringValue());
+        String owner = step.owner().asInternalName();
+        String name = step.name().stringValue();
+        for (UserClass type : classes.hierarchy(owner)) {
+            UserField field = type.field(name);
             if (field != null) {
                 noteAccess(body, step, type.name, isInConstructor);
-                return (field.access & Opcodes.ACC_STATIC) != 0
+                return field.has(AccessFlag.STATIC)
                         ? "static" + staticField(type, field).initializer().number
-                        : type(type.name) + "." + ClassText.name(type, field);
+                        : type(type.name) + "." + type.nameOf(field);
             }
         }
-        noteAccess(body, step, step.owner, isInConstructor);
-        return type(step.owner) + "." + step.name;
+        noteAccess(body, step, owner, isInConstructor);
+        return type(owner) + "." + name;
     }
 
-    private static void noteAccess(Body body, FieldInsnNode step, String owner, boolean isInConstructor) {
-        int opcode = step.getOpcode();
-        if (opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC) {
-            body.readFields.add(Effects.name(owner, step.name));
-        } else if (opcode == Opcodes.PUTSTATIC || !isInConstructor) {
-            body.writtenFields.add(Effects.name(owner, step.name));
+    private static void noteAccess(Body body, FieldInstruction step, String owner, boolean isInConstructor) {
+        Opcode opcode = step.opcode();
+        String field = Effects.name(owner, step.name().stringValue());
+        if (opcode == Opcode.GETFIELD || opcode == Opcode.GETSTATIC) {
+            body.readFields.add(field);
+        } else if (opcode == Opcode.PUTSTATIC || !isInConstructor) {
+            body.writtenFields.add(field);
         }
     }
 
-    private StaticField staticField(ClassNode type, FieldNode field) {
+    private StaticField staticField(UserClass type, UserField field) {
         StaticField known = staticFields.get(field);
         if (known != null) {
             return known;
@@ -201,11 +200,11 @@ final class ReachedCode {
 
     private void describe(StaticField reached) {
         Body body = reached.initializer();
-        FieldNode field = reached.field();
-        line("static", body.number, descriptor(field.desc) + " " + field.value);
-        MethodNode initializer = UserClasses.method(reached.owner(), "<clinit>", "()V");
+        UserField field = reached.field();
+        line("static", body.number, descriptor(field.descriptor) + " " + field.constant());
+        UserMethod initializer = reached.owner().method("<clinit>", "()V");
         if (initializer != null) {
-            List<AbstractInsnNode> steps = Slice.ofField(reached.owner(), initializer, field.name);
+            List<Step> steps = Slice.ofField(reached.owner(), initializer, field.name);
             text.append(new InstructionText(this, body, initializer).ofPart(steps));
         }
     }
@@ -215,7 +214,7 @@ final class ReachedCode {
         if (name.startsWith("[")) {
             return descriptor(name);
         }
-        ClassNode type = classes.find(name);
+        UserClass type = classes.find(name);
         if (type == null) {
             return name;
         }
@@ -225,8 +224,8 @@ final class ReachedCode {
         return "class" + types.get(type);
     }
 
-    private void describe(ClassNode type) {
-        String name = hasNames ? ClassText.simpleName(type) : "";
+    private void describe(UserClass type) {
+        String name = hasNames ? type.simpleName() : "";
         line("class", Objects.requireNonNull(types.get(type)), name + new ClassText(this, classes, type).text());
         List.copyOf(overridable).forEach(called -> addOverride(type, called));
     }

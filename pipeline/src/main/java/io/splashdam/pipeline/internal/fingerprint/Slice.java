@@ -5,29 +5,24 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /** Selects the statements of a method that matter for one topology or one static field. Used once, by one thread. */
 final class Slice {
-    private final MethodNode method;
+    private final UserMethod method;
     private final List<Statement> statements;
     private final Set<Statement> selected = new HashSet<>();
 
     /** The slots of the local variables that the selected statements read. */
     private final Set<Integer> variables = new HashSet<>();
 
-    private Slice(ClassNode type, MethodNode method) {
+    private Slice(UserMethod method) {
         this.method = method;
-        this.statements = Statement.of(type, method);
+        this.statements = Statement.of(method);
     }
 
     /** Returns the statements on some lines, those that compute their variables, and the conditions around them. */
-    static List<AbstractInsnNode> ofLines(ClassNode type, MethodNode method, Set<Integer> lines) {
-        Slice slice = new Slice(type, method);
+    static List<Step> ofLines(UserClass type, UserMethod method, Set<Integer> lines) {
+        Slice slice = new Slice(method);
         for (Statement statement : slice.statements) {
             // Without line numbers, all statements are on the line -1.
             if (!Collections.disjoint(statement.lines, lines)) {
@@ -43,8 +38,8 @@ final class Slice {
     }
 
     /** Returns the static initializer of a class without the statements that only change other fields. */
-    static List<AbstractInsnNode> ofField(ClassNode type, MethodNode initializer, String field) {
-        Slice slice = new Slice(type, initializer);
+    static List<Step> ofField(UserClass type, UserMethod initializer, String field) {
+        Slice slice = new Slice(initializer);
         for (Statement statement : slice.statements) {
             Set<String> changed = statement.changedFields(type);
             if (changed.isEmpty() || changed.contains(field)) {
@@ -57,7 +52,7 @@ final class Slice {
     private void select(Statement statement) {
         selected.add(statement);
         variables.addAll(statement.loaded);
-        if ((method.access & Opcodes.ACC_STATIC) == 0) {
+        if (!method.isStatic()) {
             // Most statements use this object. The values of its fields are hashed instead.
             variables.remove(0);
         }
@@ -82,9 +77,9 @@ final class Slice {
 
     /** Returns true if a statement jumps over a selected one, or into it. */
     private boolean decidesOnSelected(Statement statement) {
-        for (AbstractInsnNode step : statement.steps) {
-            for (LabelNode target : Statement.targets(step)) {
-                if (hasSelected(Math.min(index(step), index(target)), Math.max(index(step), index(target)))) {
+        for (Step step : statement.steps) {
+            for (int target : step.targets) {
+                if (hasSelected(Math.min(step.position, target), Math.max(step.position, target))) {
                     return true;
                 }
             }
@@ -94,20 +89,16 @@ final class Slice {
 
     private boolean hasSelected(int from, int to) {
         for (Statement statement : selected) {
-            List<AbstractInsnNode> steps = statement.steps;
-            if (index(steps.get(0)) < to && index(steps.getLast()) > from) {
+            List<Step> steps = statement.steps;
+            if (steps.getFirst().position < to && steps.getLast().position >= from) {
                 return true;
             }
         }
         return false;
     }
 
-    private int index(AbstractInsnNode step) {
-        return method.instructions.indexOf(step);
-    }
-
-    private List<AbstractInsnNode> steps() {
-        List<AbstractInsnNode> steps = new ArrayList<>();
+    private List<Step> steps() {
+        List<Step> steps = new ArrayList<>();
         for (Statement statement : statements) {
             if (selected.contains(statement)) {
                 steps.addAll(statement.steps);

@@ -4,6 +4,7 @@ import io.splashdam.streams.Topology;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
 import java.net.URL;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,12 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.FieldNode;
-import org.objectweb.asm.tree.MethodNode;
 
 /**
  * Decides which classes belong to the user's program, and reads their class files. Names have slashes, as in class files.
@@ -72,12 +67,12 @@ final class UserClasses {
     private final Set<String> outerClasses = new HashSet<>();
     private final Set<String> organizations = new HashSet<>();
     private final Set<String> locations = new HashSet<>();
-    private final Map<String, Optional<ClassNode>> classes = new HashMap<>();
+    private final Map<String, Optional<UserClass>> classes = new HashMap<>();
 
     /** @param known classes of the program */
     UserClasses(List<Class<?>> known) {
         for (Class<?> type : known) {
-            String name = Type.getInternalName(type);
+            String name = nameOf(type);
             if (!mayBeOfUser(type) || !outerClasses.add(outerClass(name))) {
                 continue;
             }
@@ -93,8 +88,13 @@ final class UserClasses {
 
     /** Returns false for the classes of well-known libraries, and for the pipeline that calls a definition. */
     static boolean mayBeOfUser(Class<?> type) {
-        String name = Type.getInternalName(type);
+        String name = nameOf(type);
         return type.getClassLoader() != null && !type.isArray() && !isLibrary(name) && !name.equals(PIPELINE_BUILDER);
+    }
+
+    /** Returns the name that a class has in class files. */
+    static String nameOf(Class<?> type) {
+        return type.getName().replace('.', '/');
     }
 
     private static boolean isLibrary(String name) {
@@ -107,16 +107,16 @@ final class UserClasses {
     }
 
     boolean contains(Class<?> type) {
-        return find(Type.getInternalName(type)) != null;
+        return find(nameOf(type)) != null;
     }
 
     /** Returns a class of the user, or null for any other class. */
     @Nullable
-    ClassNode find(String name) {
+    UserClass find(String name) {
         return classes.computeIfAbsent(name, this::read).orElse(null);
     }
 
-    private Optional<ClassNode> read(String name) {
+    private Optional<UserClass> read(String name) {
         if (isLibrary(name) || name.startsWith("[")) {
             return Optional.empty();
         }
@@ -144,7 +144,7 @@ final class UserClasses {
     }
 
     private static boolean hasSplashdam(String location) {
-        String name = Type.getInternalName(Topology.class);
+        String name = nameOf(Topology.class);
         URL file = Topology.class.getResource("/" + name + ".class");
         return file == null || location(file, name).equals(location);
     }
@@ -171,14 +171,15 @@ final class UserClasses {
         return end < 0 ? file.getProtocol() : address.substring(0, end);
     }
 
-    private static ClassNode parse(ClassLoader loader, String name) {
+    private static UserClass parse(ClassLoader loader, String name) {
         try (InputStream in = Objects.requireNonNull(loader.getResourceAsStream(name + ".class"))) {
             byte[] bytes = in.readAllBytes();
-            // ASM refuses versions that it does not know, although their format rarely differs.
-            ByteBuffer.wrap(bytes).putShort(MAJOR_VERSION_POSITION, (short) Opcodes.V25);
-            ClassNode node = new ClassNode();
-            new ClassReader(bytes).accept(node, ClassReader.EXPAND_FRAMES);
-            return node;
+            // The parser refuses versions that it does not know, although their format rarely differs.
+            ByteBuffer header = ByteBuffer.wrap(bytes);
+            if (header.getShort(MAJOR_VERSION_POSITION) > ClassFile.latestMajorVersion()) {
+                header.putShort(MAJOR_VERSION_POSITION, (short) ClassFile.latestMajorVersion());
+            }
+            return new UserClass(ClassFile.of().parse(bytes));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -199,41 +200,15 @@ final class UserClasses {
     }
 
     /** Returns a class and its supertypes, as far as they are the user's. Superclasses come before interfaces. */
-    List<ClassNode> hierarchy(String name) {
-        ClassNode type = find(name);
+    List<UserClass> hierarchy(String name) {
+        UserClass type = find(name);
         if (type == null) {
             return List.of();
         }
-        List<ClassNode> all = new ArrayList<>(List.of(type));
-        for (String parent : supertypes(type)) {
+        List<UserClass> all = new ArrayList<>(List.of(type));
+        for (String parent : type.supertypes()) {
             all.addAll(hierarchy(parent));
         }
         return all;
-    }
-
-    static List<String> supertypes(ClassNode type) {
-        List<String> parents = new ArrayList<>(type.interfaces);
-        parents.add(0, type.superName);
-        return parents;
-    }
-
-    /** Returns a method that a class declares itself, or null. */
-    static @Nullable MethodNode method(ClassNode type, String name, String descriptor) {
-        for (MethodNode method : type.methods) {
-            if (method.name.equals(name) && method.desc.equals(descriptor)) {
-                return method;
-            }
-        }
-        return null;
-    }
-
-    /** Returns a field that a class declares itself, or null. */
-    static @Nullable FieldNode field(ClassNode type, String name) {
-        for (FieldNode field : type.fields) {
-            if (field.name.equals(name)) {
-                return field;
-            }
-        }
-        return null;
     }
 }
