@@ -161,7 +161,6 @@
     <!-- splashdam-junit must work with JUnit 5. tests/frameworks/spring-junit runs it with 6. -->
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <asm.version>9.11.1</asm.version>
     <awaitility.version>4.4.1</awaitility.version>
     <jimfs.version>1.3.2</jimfs.version>
     <archunit.version>1.5.1</archunit.version>
@@ -360,7 +359,6 @@
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
-      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>${jimfs.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>

@@ -1,28 +1,20 @@
 package io.splashdam.streams;
 
+import io.splashdam.streams.engine.testing.Relocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
 
 /** Loads some classes of the tests again, as if they had imported Apache's Kafka Streams instead of our API. */
 public final class ApacheLoader extends ClassLoader {
     private final List<String> names;
 
-    private final Remapper imports = new Remapper(Opcodes.ASM9) {
-        @Override
-        public String map(String name) {
-            return isCopied(name.replace('/', '.')) || name.startsWith("io/splashdam/streams/serde/")
-                    ? name
-                    : name.replace("io/splashdam/streams/", "org/apache/kafka/streams/");
-        }
-    };
+    private final Relocation imports = new Relocation(
+            "io/splashdam/streams/",
+            "org/apache/kafka/streams/",
+            name -> isCopied(name.replace('/', '.')) || name.startsWith("io/splashdam/streams/serde/"));
 
     /** @param classes may use each other, our serdes, and the part of our API that Kafka Streams has too */
     public ApacheLoader(Class<?>... classes) {
@@ -50,9 +42,7 @@ public final class ApacheLoader extends ClassLoader {
             return super.loadClass(name, resolve);
         }
         try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
-            ClassWriter writer = new ClassWriter(0);
-            new ClassReader(in).accept(new ClassRemapper(writer, imports), 0);
-            byte[] bytes = writer.toByteArray();
+            byte[] bytes = imports.applyTo(in.readAllBytes());
             return defineClass(name, bytes, 0, bytes.length);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);

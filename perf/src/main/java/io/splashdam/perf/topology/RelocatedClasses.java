@@ -1,5 +1,6 @@
 package io.splashdam.perf.topology;
 
+import io.splashdam.streams.engine.testing.Relocation;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
@@ -8,11 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
 
 /**
  * Copies the classes of the measured topologies, and makes the copies call Kafka Streams
@@ -25,13 +21,7 @@ final class RelocatedClasses {
     private static final String OUR_SERDES = OUR_API + "serde/";
     private static final String KAFKAS_API = "org/apache/kafka/streams/";
 
-    private static final Remapper TO_KAFKA = new Remapper(Opcodes.ASM9) {
-        @Override
-        public String map(String name) {
-            boolean isApi = name.startsWith(OUR_API) && !name.startsWith(OUR_SERDES);
-            return isApi ? KAFKAS_API + name.substring(OUR_API.length()) : name;
-        }
-    };
+    private static final Relocation TO_KAFKA = new Relocation(OUR_API, KAFKAS_API, name -> name.startsWith(OUR_SERDES));
 
     private RelocatedClasses() {}
 
@@ -65,9 +55,8 @@ final class RelocatedClasses {
             try (Stream<Path> files = Files.list(root.resolve(PERF + name))) {
                 for (Path file :
                         files.filter(f -> f.toString().endsWith(".class")).toList()) {
-                    var writer = new ClassWriter(0);
-                    new ClassReader(Files.readAllBytes(file)).accept(new ClassRemapper(writer, TO_KAFKA), 0);
-                    Files.write(target.resolve(file.getFileName().toString()), writer.toByteArray());
+                    Files.write(
+                            target.resolve(file.getFileName().toString()), TO_KAFKA.applyTo(Files.readAllBytes(file)));
                 }
             }
         }

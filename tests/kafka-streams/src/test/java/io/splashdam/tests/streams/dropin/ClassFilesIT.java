@@ -4,23 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.tests.streams.dropin.ClassFiles.Member;
 import java.io.IOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
+import java.lang.reflect.AccessFlag;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
-import org.objectweb.asm.tree.ClassNode;
 
 /** Compares the class files of the relocated jars with those of Kafka Streams. */
 class ClassFilesIT {
     private static final Path LIST = Path.of("src/test/resources/differences.txt");
     private static final Path FOUND = Path.of("target/differences.txt");
     private static final String ROOT = "org/apache/kafka/streams/";
-    private static final int KIND = Opcodes.ACC_INTERFACE | Opcodes.ACC_ENUM;
+    private static final Pattern CLASS_IN_DESCRIPTOR = Pattern.compile("L((?:org|io)/[\\w$/]+)[;<]");
+    private static final int KIND = ClassFile.ACC_INTERFACE | ClassFile.ACC_ENUM;
 
     private final ClassFiles theirs = new ClassFiles(Library.APACHE.jars());
     private final ClassFiles ours = new ClassFiles(Library.SPLASHDAM.jars());
@@ -30,7 +35,9 @@ class ClassFilesIT {
 
     @Test
     void differencesAreExactlyThoseOfTheList() throws IOException {
-        theirs.all().values().stream().filter(type -> theirs.isApi(type.name)).forEach(this::compare);
+        theirs.all().values().stream()
+                .filter(type -> theirs.isApi(ClassFiles.name(type)))
+                .forEach(this::compare);
         Files.write(FOUND, differences);
 
         List<String> listed = Files.readAllLines(LIST).stream()
@@ -44,51 +51,57 @@ class ClassFilesIT {
                 .isEmpty();
     }
 
-    private void compare(ClassNode expected) {
-        String name = shortName(expected.name);
-        ClassNode found = ours.all().get(expected.name);
-        if (!ours.isApi(expected.name)) {
+    private void compare(ClassModel expected) {
+        String name = shortName(ClassFiles.name(expected));
+        ClassModel found = ours.all().get(ClassFiles.name(expected));
+        if (!ours.isApi(ClassFiles.name(expected))) {
             differences.add(name + " is missing");
             return;
         }
-        if ((found.access & KIND) != (expected.access & KIND)) {
+        if ((found.flags().flagsMask() & KIND) != (expected.flags().flagsMask() & KIND)) {
             differences.add(name + " is another kind of type");
         }
-        boolean isOpen = (expected.access & Opcodes.ACC_FINAL) == 0 && expected.permittedSubclasses == null;
-        if (isOpen && ((found.access & Opcodes.ACC_FINAL) != 0 || found.permittedSubclasses != null)) {
+        boolean isOpen = isOpen(expected);
+        if (isOpen && !isOpen(found)) {
             differences.add(name + " cannot be extended");
         }
-        if ((found.access & ~expected.access & Opcodes.ACC_ABSTRACT) != 0) {
+        if ((found.flags().flagsMask() & ~expected.flags().flagsMask() & ClassFile.ACC_ABSTRACT) != 0) {
             differences.add(name + " is abstract");
         }
         compareSupertypes(expected, found);
         ClassFiles.declared(expected).forEach(member -> compare(name + "#" + member, member, found, isOpen));
         // An application's implementation would lack these methods.
         ClassFiles.declared(found)
-                .filter(member -> member.has(Opcodes.ACC_ABSTRACT)
+                .filter(member -> member.has(ClassFile.ACC_ABSTRACT)
                         && theirs.resolve(expected, member).isEmpty())
                 .forEach(member -> differences.add(name + "#" + member + " is an additional abstract method"));
     }
 
-    private void compareSupertypes(ClassNode expected, ClassNode found) {
-        List<String> present = ours.hierarchy(found).map(type -> type.name).toList();
-        theirs.hierarchy(expected)
-                .map(type -> type.name)
-                .filter(type -> !present.contains(type) && (!type.startsWith(ROOT) || theirs.isApi(type)))
-                .forEach(type -> differences.add(shortName(expected.name) + " is not a " + shortName(type)));
+    private static boolean isOpen(ClassModel type) {
+        return !type.flags().has(AccessFlag.FINAL)
+                && type.findAttribute(Attributes.permittedSubclasses()).isEmpty();
     }
 
-    private void compare(String name, Member expected, ClassNode type, boolean isOpen) {
+    private void compareSupertypes(ClassModel expected, ClassModel found) {
+        List<String> present = ours.hierarchy(found).map(ClassFiles::name).toList();
+        theirs.hierarchy(expected)
+                .map(ClassFiles::name)
+                .filter(type -> !present.contains(type) && (!type.startsWith(ROOT) || theirs.isApi(type)))
+                .forEach(
+                        type -> differences.add(shortName(ClassFiles.name(expected)) + " is not a " + shortName(type)));
+    }
+
+    private void compare(String name, Member expected, ClassModel type, boolean isOpen) {
         Member found = ours.resolve(type, expected).orElse(null);
         if (found == null) {
             differences.add(name + " is missing");
-        } else if (found.has(Opcodes.ACC_STATIC) != expected.has(Opcodes.ACC_STATIC)) {
+        } else if (found.has(ClassFile.ACC_STATIC) != expected.has(ClassFile.ACC_STATIC)) {
             differences.add(name + " differs in being static");
-        } else if (expected.has(Opcodes.ACC_PUBLIC) && !found.has(Opcodes.ACC_PUBLIC)) {
+        } else if (expected.has(ClassFile.ACC_PUBLIC) && !found.has(ClassFile.ACC_PUBLIC)) {
             differences.add(name + " is not public");
-        } else if (isOpen && found.has(Opcodes.ACC_FINAL) && !expected.has(Opcodes.ACC_FINAL)) {
+        } else if (isOpen && found.has(ClassFile.ACC_FINAL) && !expected.has(ClassFile.ACC_FINAL)) {
             differences.add(name + " is final");
-        } else if (found.has(Opcodes.ACC_ABSTRACT) && !expected.has(Opcodes.ACC_ABSTRACT)) {
+        } else if (found.has(ClassFile.ACC_ABSTRACT) && !expected.has(ClassFile.ACC_ABSTRACT)) {
             differences.add(name + " is abstract");
         }
     }
@@ -100,14 +113,15 @@ class ClassFilesIT {
     @Test
     void jarsContainEveryClassOfSplashdamThatTheyUse() {
         Set<String> used = new TreeSet<>();
-        Remapper collector = new Remapper(Opcodes.ASM9) {
-            @Override
-            public String map(String name) {
-                used.add(name);
-                return name;
+        for (ClassModel type : ours.all().values()) {
+            for (PoolEntry constant : type.constantPool()) {
+                if (constant instanceof ClassEntry named) {
+                    used.add(named.asInternalName());
+                } else if (constant instanceof Utf8Entry text) {
+                    CLASS_IN_DESCRIPTOR.matcher(text).results().forEach(name -> used.add(name.group(1)));
+                }
             }
-        };
-        ours.all().values().forEach(type -> type.accept(new ClassRemapper(new ClassNode(), collector)));
+        }
 
         assertThat(used.stream()
                         .filter(name -> (name.startsWith(ROOT) || name.startsWith("io/splashdam/"))

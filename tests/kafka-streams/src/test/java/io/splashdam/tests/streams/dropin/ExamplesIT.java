@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.KafkaProcess;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.instruction.ConstantInstruction.LoadConstantInstruction;
+import java.lang.constant.ConstantDesc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
@@ -16,11 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
 
 /** Runs the programs of {@code kafka-streams-examples}, which Apache has compiled. */
 class ExamplesIT {
@@ -99,20 +99,20 @@ class ExamplesIT {
     }
 
     private static Path adapted(Example example, String bootstrap, Path classes) throws IOException {
-        ClassWriter writer = new ClassWriter(0);
-        Remapper constants = new Remapper(Opcodes.ASM9) {
-            @Override
-            public Object mapValue(Object constant) {
-                if (example == Example.PAGE_VIEW_UNTYPED && RUN_TIME_MS.equals(constant)) {
-                    return Long.MAX_VALUE;
-                }
-                return ADDRESS.equals(constant) ? bootstrap : constant;
+        Map<ConstantDesc, ConstantDesc> replacements = example == Example.PAGE_VIEW_UNTYPED
+                ? Map.of(ADDRESS, bootstrap, RUN_TIME_MS, Long.MAX_VALUE)
+                : Map.of(ADDRESS, bootstrap);
+        ClassTransform constants = ClassTransform.transformingMethodBodies((code, element) -> {
+            if (element instanceof LoadConstantInstruction load && replacements.containsKey(load.constantValue())) {
+                code.ldc(replacements.get(load.constantValue()));
+            } else {
+                code.with(element);
             }
-        };
-        new ClassReader(example.mainClass).accept(new ClassRemapper(writer, constants), 0);
-        Path file = classes.resolve(example.mainClass.replace('.', '/') + ".class");
+        });
+        String name = example.mainClass.replace('.', '/');
+        Path file = classes.resolve(name + ".class");
         Files.createDirectories(file.getParent());
-        Files.write(file, writer.toByteArray());
+        Files.write(file, ClassFile.of().transformClass(ClassFiles.fromClassPath(name), constants));
         return classes;
     }
 }

@@ -4,6 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.tests.streams.dropin.ClassFiles.Member;
 import java.io.IOException;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NewReferenceArrayInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,11 +23,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TypeInsnNode;
 
 /** Checks that libraries find every class and member of Kafka Streams that their code uses, also the internal ones. */
 @Tag("soak")
@@ -47,28 +51,36 @@ class LibrariesIT {
         }
         assertThat(jars).hasSize(1);
 
-        for (ClassNode type : new ClassFiles(jars).all().values()) {
-            type.methods.forEach(method -> method.instructions.forEach(this::check));
+        for (ClassModel type : new ClassFiles(jars).all().values()) {
+            type.methods().forEach(method -> method.code().ifPresent(code -> code.forEach(this::check)));
         }
 
         assertThat(missing).isEmpty();
     }
 
-    private void check(AbstractInsnNode instruction) {
-        if (instruction instanceof MethodInsnNode call) {
-            check(call.owner, new Member(call.name, call.desc, 0));
-        } else if (instruction instanceof FieldInsnNode access) {
-            check(access.owner, new Member(access.name, access.desc, 0));
-        } else if (instruction instanceof TypeInsnNode use
-                && theirs.all().containsKey(use.desc)
-                && !ours.all().containsKey(use.desc)) {
-            missing.add(use.desc);
+    private void check(CodeElement instruction) {
+        switch (instruction) {
+            case InvokeInstruction call -> checkMember(call.method());
+            case FieldInstruction access -> checkMember(access.field());
+            case NewObjectInstruction creation -> checkClass(creation.className());
+            case NewReferenceArrayInstruction array -> checkClass(array.componentType());
+            case TypeCheckInstruction test -> checkClass(test.type());
+            default -> {}
         }
     }
 
-    private void check(String owner, Member member) {
-        ClassNode expected = theirs.all().get(owner);
-        ClassNode found = ours.all().get(owner);
+    private void checkClass(ClassEntry type) {
+        String name = type.asInternalName();
+        if (theirs.all().containsKey(name) && !ours.all().containsKey(name)) {
+            missing.add(name);
+        }
+    }
+
+    private void checkMember(MemberRefEntry reference) {
+        String owner = reference.owner().asInternalName();
+        Member member = new Member(reference.name(), reference.type(), 0);
+        ClassModel expected = theirs.all().get(owner);
+        ClassModel found = ours.all().get(owner);
         if (expected != null
                 && theirs.resolve(expected, member).isPresent()
                 && (found == null || ours.resolve(found, member).isEmpty())) {

@@ -1,21 +1,13 @@
 package io.splashdam.tests.streams.dropin;
 
+import io.splashdam.streams.engine.testing.Relocation;
 import java.io.IOException;
 import java.io.InputStream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.commons.ClassRemapper;
-import org.objectweb.asm.commons.Remapper;
 
 /** Loads the example programs as if they had imported {@code io.splashdam.streams} instead of Kafka Streams. */
 final class OwnApiLoader extends ClassLoader {
-    private static final Remapper IMPORTS = new Remapper(Opcodes.ASM9) {
-        @Override
-        public String map(String name) {
-            return name.replace("org/apache/kafka/streams/", "io/splashdam/streams/");
-        }
-    };
+    private static final Relocation IMPORTS =
+            new Relocation("org/apache/kafka/streams/", "io/splashdam/streams/", _ -> false);
 
     OwnApiLoader() {
         super(OwnApiLoader.class.getClassLoader());
@@ -31,9 +23,7 @@ final class OwnApiLoader extends ClassLoader {
             return loaded;
         }
         try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
-            ClassWriter writer = new ClassWriter(0);
-            new ClassReader(in).accept(new ClassRemapper(writer, IMPORTS), 0);
-            byte[] bytes = writer.toByteArray();
+            byte[] bytes = IMPORTS.applyTo(in.readAllBytes());
             return defineClass(name, bytes, 0, bytes.length);
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
