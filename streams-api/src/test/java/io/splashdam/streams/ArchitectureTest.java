@@ -10,6 +10,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.Source;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -20,9 +21,13 @@ import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.errors.TaskCorruptedException;
 import io.splashdam.streams.processor.assignment.TaskAssignor;
 import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -38,6 +43,8 @@ class ArchitectureTest {
             resideInAnyPackage(ROOT + "embedded", ROOT + "picture", ROOT + "http");
     private static final DescribedPredicate<JavaClass> API = resideInAnyPackage("io.splashdam.streams..")
             .and(not(resideInAnyPackage(ROOT + "engine..").or(TOOLS)));
+
+    private static final Pattern IMPORT = Pattern.compile("import (?:static )?(io[.]splashdam[.][a-z.]+)[.][A-Z]\\w*");
 
     private static final List<String> ENTRY_CLASSES = List.of(
             "FunctionCodec",
@@ -102,12 +109,12 @@ class ArchitectureTest {
             if (API.test(from)) {
                 continue;
             }
-            assertThat(layer(from)).as("the layer of %s", from.getPackageName()).isNotNegative();
+            assertThat(layer(from.getPackageName()))
+                    .as("the layer of %s", from.getPackageName())
+                    .isNotNegative();
             for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
                 JavaClass to = dependency.getTargetClass();
-                if (layer(to) >= 0
-                        && layer(to) <= layer(from)
-                        && !to.getPackageName().equals(from.getPackageName())) {
+                if (breaksLayers(from.getPackageName(), to.getPackageName())) {
                     violations.add(from.getName() + " -> " + to.getName());
                 }
             }
@@ -115,10 +122,32 @@ class ArchitectureTest {
         assertThat(violations).isEmpty();
     }
 
-    private static int layer(JavaClass type) {
+    /** Class files do not show the imports that serve only a link in Javadoc. */
+    @ArchTest
+    static void packagesImportLowerLayersOnly(JavaClasses classes) throws IOException {
+        Set<String> violations = new TreeSet<>();
+        for (JavaClass from : classes) {
+            if (API.test(from) || !from.isTopLevelClass()) {
+                continue;
+            }
+            Path folder = Path.of("src/main/java", from.getPackageName().split("[.]"));
+            String source = Files.readString(
+                    folder.resolve(from.getSource().flatMap(Source::getFileName).orElseThrow()));
+            IMPORT.matcher(source)
+                    .results()
+                    .filter(imported -> breaksLayers(from.getPackageName(), imported.group(1)))
+                    .forEach(imported -> violations.add(from.getName() + ": " + imported.group()));
+        }
+        assertThat(violations).isEmpty();
+    }
+
+    private static boolean breaksLayers(String from, String to) {
+        return layer(to) >= 0 && layer(to) <= layer(from) && !to.equals(from);
+    }
+
+    private static int layer(String packageName) {
         return IntStream.range(0, LAYERS.size())
-                .filter(index -> LAYERS.get(index).stream()
-                        .anyMatch(name -> type.getPackageName().equals(ROOT + name)))
+                .filter(index -> LAYERS.get(index).stream().anyMatch(name -> packageName.equals(ROOT + name)))
                 .findFirst()
                 .orElse(-1);
     }

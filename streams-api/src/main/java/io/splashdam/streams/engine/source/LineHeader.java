@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.source;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.streams.engine.order.PositionHeader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes and reads the header that names the line from which a source has read a record
  * (docs/internals/design/files.md), for messages. A source can put a mark before it, by which it finds its records in
- * the topic. Functions and sinks do not see it, because {@link PositionHeader#remove} removes it.
+ * the topic. Functions and sinks do not see it, because {@code PositionHeader.remove} removes it.
  *
  * <pre>
  *   _sdl   orders.csv:17      UTF-8; the name of the file without its directory, and the first line of the record

@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.watermark;
 
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.state.ByteSink;
-import io.splashdam.streams.engine.order.MergeState;
 import io.splashdam.streams.errors.StreamsException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -24,7 +23,7 @@ import java.util.TreeMap;
  * @param partitionTimeMs the largest timestamp of the partition's processed records, or -1
  * @param emittedMs for each store of an aggregation that emits final results, the time up to which it has done so.
  *     Our own entries begin with {@code #}, {@code @} or {@code ~}, and Kafka Streams ignores them
- * @param order an encoded {@link MergeState}, which Kafka Streams does not read. It must not be modified
+ * @param order an encoded {@code MergeState}, which Kafka Streams does not read. It must not be modified
  */
 public record CommitMetadata(long partitionTimeMs, Map<String, Long> emittedMs, ByteBuffer order) {
     /** Metadata without times. */

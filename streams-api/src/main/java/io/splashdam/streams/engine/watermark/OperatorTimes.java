@@ -1,8 +1,6 @@
 package io.splashdam.streams.engine.watermark;
 
 import io.splashdam.broker.failure.FormatVersion;
-import io.splashdam.streams.engine.time.JoinLimit;
-import io.splashdam.streams.engine.time.TimerClock;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -26,13 +24,13 @@ public final class OperatorTimes {
     /** Follows the name of a store in the name of the time up to which it has emitted final results. */
     public static final String EMITTED = " emitted";
 
-    /** Follows the name of a store in the name of the {@link JoinLimit} of a join with its windows. */
+    /** Follows the name of a store in the name of the {@code JoinLimit} of a join with its windows. */
     public static final String JOINED = " joined";
 
     /** Follows the name of a store in the name of the time that holds have postponed. */
     public static final String POSTPONED = " postponed";
 
-    /** Follows the name of a store in the name of the least lag of a {@link TimerClock}. */
+    /** Follows the name of a store in the name of the least lag of a {@code TimerClock}. */
     public static final String LAG = " lag";
 
     /** Follows the name of a store in the name of the event time to which the wall clock has advanced its timers. */

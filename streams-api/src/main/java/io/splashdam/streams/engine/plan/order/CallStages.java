@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.plan.order;
 
-import io.splashdam.streams.engine.order.Sequencer;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -17,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Numbers the nodes that share a {@link Sequencer} by the asynchronous calls that they have to wait for. Nodes that use
+ * Numbers the nodes that share a {@code Sequencer} by the asynchronous calls that they have to wait for. Nodes that use
  * the same store or write the same topic have the same stage. Nodes that need no order have stage 0. Immutable.
  */
 public final class CallStages {

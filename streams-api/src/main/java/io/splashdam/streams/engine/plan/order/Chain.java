@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.plan.order;
 
-import io.splashdam.streams.engine.order.WriterHeader;
 import java.util.List;
 import java.util.Set;
 
@@ -10,7 +9,7 @@ import java.util.Set;
  *
  * @param writers the found applications before the pipeline
  * @param outputs the topics that the pipeline announces
- * @param claimed the outputs in which this application may leave out the {@link WriterHeader}
+ * @param claimed the outputs in which this application may leave out the {@code WriterHeader}
  * @param hasWindowsBehind true if a running application with windows gets the records of the pipeline
  */
 public record Chain(

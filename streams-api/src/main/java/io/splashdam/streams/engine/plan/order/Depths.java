@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.plan.order;
 
-import io.splashdam.streams.engine.order.Sequencer;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -17,7 +16,7 @@ import java.util.Set;
  *
  * <pre>
  *   even     a ─► b ─► c      each task has one level, so records can be delivered at once
- *   uneven   a ─► b ─► c      c must get the record from a first, so records wait in the {@link Sequencer}
+ *   uneven   a ─► b ─► c      c must get the record from a first, so records wait in the {@code Sequencer}
  *            └─────────▲
  * </pre>
  *

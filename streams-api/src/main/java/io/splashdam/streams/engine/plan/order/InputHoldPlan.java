@@ -5,7 +5,6 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.plan.order.Observers.Node;
 import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
-import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SourceNode;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the inputs of a pipeline that {@linkplain InputHold hold time}, and the nodes that their holds reach. These are the operators
+ * Finds the inputs of a pipeline that hold time ({@code InputHold}), and the nodes that their holds reach. These are the operators
  * for which a record can be late. The nodes before them only pass the holds on, so a processor or a time to live keeps its time.
  *
  * <p>Separately started applications count as producers, because their operators are unknown. Immutable.

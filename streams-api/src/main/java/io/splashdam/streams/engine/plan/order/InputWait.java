@@ -1,9 +1,7 @@
 package io.splashdam.streams.engine.plan.order;
 
-import io.splashdam.streams.engine.time.InputHold;
-
 /**
- * Says how an input before windows {@linkplain InputHold holds time}.
+ * Says how an input before windows holds time ({@code InputHold}).
  *
  * @param waitMs for how long an arriving record holds time, or {@link #UNLIMITED}
  * @param graceMs the shortest grace period of the windows. A record that is at most this far behind its partition cannot be late

@@ -4,7 +4,6 @@ import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.graph.Reachable;
 import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
-import io.splashdam.streams.engine.time.IdleOperator;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.OperatorSpec;
 import io.splashdam.streams.engine.topology.ProcessorNode;
@@ -138,7 +137,7 @@ public final class Observers {
         return OperatorKind.DELAY.is(node) ? needsOrder(vertex, node.name()) : releasesToWindows(vertex, node.name());
     }
 
-    /** Returns true if windows are known to follow a node. Only then may an {@link IdleOperator} change its results. */
+    /** Returns true if windows are known to follow a node. Only then may an {@code IdleOperator} change its results. */
     public boolean isBeforeWindows(Vertex vertex, String node) {
         return beforeWindows.contains(new Node(vertex, node));
     }

@@ -1,8 +1,6 @@
 package io.splashdam.streams.engine.plan.order;
 
 import io.splashdam.state.StoreShape;
-import io.splashdam.streams.engine.order.Sequencer;
-import io.splashdam.streams.engine.order.WriterHeader;
 import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -298,7 +296,7 @@ public final class OrderPlan {
         return ordered.contains(subTopology);
     }
 
-    /** Returns true if these tasks need a {@link Sequencer}. */
+    /** Returns true if these tasks need a {@code Sequencer}. */
     public boolean isSequenced(int subTopology) {
         return sequenced.contains(subTopology);
     }
@@ -412,12 +410,12 @@ public final class OrderPlan {
         return withPositions.contains(topic);
     }
 
-    /** Returns true if the records for a topic have positions, or else a {@link WriterHeader}. */
+    /** Returns true if the records for a topic have positions, or else a {@code WriterHeader}. */
     public boolean namesWriters(String topic) {
         return hasPositions(topic) || chain.outputs().contains(topic);
     }
 
-    /** Returns true if a writer of a topic has claimed it; see {@link WriterHeader}. */
+    /** Returns true if a writer of a topic has claimed it; see {@code WriterHeader}. */
     public boolean claims(Vertex writer, String topic) {
         Set<String> claimed = vertices.containsValue(writer) && !hasPositions(topic)
                 ? chain.claimed()
@@ -453,7 +451,7 @@ public final class OrderPlan {
     }
 
     /**
-     * Returns the steps in memory before a sub-topology that the {@link Sequencer} does not count. Its sources subtract
+     * Returns the steps in memory before a sub-topology that the {@code Sequencer} does not count. Its sources subtract
      * them from the depth, and its sinks add them. Only differences matter, so the number can be negative.
      */
     public int level(int subTopology) {

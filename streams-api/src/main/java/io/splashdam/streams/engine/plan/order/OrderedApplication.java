@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.plan.order;
 
-import io.splashdam.streams.engine.order.WriterHeader;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import java.util.Map;
 import java.util.Set;
@@ -12,7 +11,7 @@ import java.util.Set;
  * @param waitMs see {@link InputWait}; with 0, its inputs hold no time
  * @param lineage see {@link Lineage}
  * @param taskCounts by sub-topology; empty if they follow from the topology
- * @param marked the outputs of a summary that have a {@link WriterHeader} instead of positions
+ * @param marked the outputs of a summary that have a {@code WriterHeader} instead of positions
  * @param claimed those of them that it has claimed
  */
 public record OrderedApplication(

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.plan.order;
 
 import io.splashdam.streams.engine.graph.Reachable;
-import io.splashdam.streams.engine.order.WriterHeader;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.kstream.Watermarks;
@@ -55,7 +54,7 @@ public final class PipelineGraph {
                     | partition;
         }
 
-        /** Returns the number that the records of a task have in a topic; see {@link WriterHeader}. */
+        /** Returns the number that the records of a task have in a topic; see {@code WriterHeader}. */
         public long writer(int partition, String topic) {
             return application.marked().contains(topic) ? -writer(partition) : writer(partition);
         }
