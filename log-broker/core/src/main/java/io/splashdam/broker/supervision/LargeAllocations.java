@@ -18,7 +18,7 @@ public final class LargeAllocations {
     /** Longer than the pause between two attempts. */
     private static final long PLACE_KEPT_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private static final ThreadLocal<Boolean> TAKES_PART = ThreadLocal.withInitial(() -> false);
+    private static final ScopedValue<Boolean> TAKES_PART = ScopedValue.newInstance();
 
     /** The time of the last attempt of each waiting thread. Guarded by the class. */
     private static final Map<Thread, Long> queue = new LinkedHashMap<>();
@@ -29,9 +29,8 @@ public final class LargeAllocations {
 
     /** Runs a thread that takes part. It must call {@link #release} after each piece of work. */
     public static void run(Runnable thread) {
-        TAKES_PART.set(true);
         try {
-            thread.run();
+            ScopedValue.where(TAKES_PART, true).run(thread);
         } finally {
             release();
         }
@@ -43,7 +42,7 @@ public final class LargeAllocations {
      * @throws HeapBusyException if it becomes large, and it is another thread's turn
      */
     public static void beforeGrowth(long toBytes) {
-        if (toBytes > LARGE_BYTES && !Thread.currentThread().equals(holder) && TAKES_PART.get()) {
+        if (toBytes > LARGE_BYTES && !Thread.currentThread().equals(holder) && TAKES_PART.isBound()) {
             acquire(Thread.currentThread(), System.nanoTime());
         }
     }

@@ -26,7 +26,7 @@ final class JsonValidator {
     private static final Map<SpecificationVersion, JsonValidator> OF_DRAFTS = new ConcurrentHashMap<>();
 
     /** The limit of the current validation. The library does not pass its context to regular expressions. */
-    private static final ThreadLocal<Steps> STEPS = new ThreadLocal<>();
+    private static final ScopedValue<Steps> STEPS = ScopedValue.newInstance();
 
     private final Schema schema;
     private final ExecutionConfig config;
@@ -67,14 +67,11 @@ final class JsonValidator {
 
     void validate(JsonNode document) {
         Context context = new Context(config, new Steps(size(document)));
-        STEPS.set(context.steps);
         try {
-            schema.validate(context, document);
+            ScopedValue.where(STEPS, context.steps).run(() -> schema.validate(context, document));
         } catch (Steps.Exhausted | StackOverflowError e) {
             // The JDK matches a repeated group by recursion, which cannot be limited otherwise.
             throw new SerializationException("The schema has too many alternatives or levels for this value.");
-        } finally {
-            STEPS.remove();
         }
         if (!context.getErrors().isEmpty()) {
             // Of the errors in several alternatives, the deepest one belongs to the most similar alternative.

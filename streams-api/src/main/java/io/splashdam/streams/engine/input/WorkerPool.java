@@ -5,7 +5,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The threads that run the stateless tasks before a repartitioning in memory (docs/internals/design/exchange.md); see
@@ -17,8 +16,8 @@ public final class WorkerPool implements AutoCloseable {
     private static final long MAX_RESULT_BYTES = 16 << 20;
     private static final long CLOSE_CHECK_NS = 1_000_000;
 
-    /** Set only on workers. */
-    private static final ThreadLocal<@Nullable Thread> STREAM_THREAD = new ThreadLocal<>();
+    /** Bound only on workers. */
+    private static final ScopedValue<Thread> STREAM_THREAD = ScopedValue.newInstance();
 
     private final ExecutorService threads;
     private final int taskCount;
@@ -37,10 +36,7 @@ public final class WorkerPool implements AutoCloseable {
         this.threads = Executors.newFixedThreadPool(
                 Math.min(count, taskCount),
                 work -> new Thread(
-                        () -> {
-                            STREAM_THREAD.set(owner);
-                            work.run();
-                        },
+                        () -> ScopedValue.where(STREAM_THREAD, owner).run(work),
                         owner.getName() + "-Worker-" + numbers.incrementAndGet()));
         this.taskCount = taskCount;
         this.resultLimit = resultLimit;
@@ -49,7 +45,7 @@ public final class WorkerPool implements AutoCloseable {
 
     /** Returns true if the caller is a worker of this stream thread, which therefore cannot end before it. */
     public static boolean isCallerWorkerOf(Thread streamThread) {
-        return streamThread.equals(STREAM_THREAD.get());
+        return STREAM_THREAD.isBound() && streamThread.equals(STREAM_THREAD.get());
     }
 
     /** Returns true if a task that holds so many results may compute more. May be called by any thread. */

@@ -15,23 +15,18 @@ import org.jspecify.annotations.Nullable;
 final class OperatorAsProcessor
         implements Processor<Object, Object, Object, Object>, FixedKeyProcessor<Object, Object, Object> {
     /** The wrapper may replace the context, so the operator cannot be found through it. */
-    private static final ThreadLocal<WrappedOperator> INITIALIZING = new ThreadLocal<>();
+    private static final ScopedValue<WrappedOperator> INITIALIZING = ScopedValue.newInstance();
 
     private @Nullable WrappedOperator operator;
 
     /** Creates the wrapper's processor. The instances of this class that it initializes belong to the operator. */
     static Operator initializing(WrappedOperator operator, Supplier<Operator> wrapper) {
-        INITIALIZING.set(operator);
-        try {
-            return wrapper.get();
-        } finally {
-            INITIALIZING.remove();
-        }
+        return ScopedValue.where(INITIALIZING, operator).call(wrapper::get);
     }
 
     @Override
     public void init(ProcessorContext<Object, Object> context) {
-        operator = INITIALIZING.get();
+        operator = INITIALIZING.orElseThrow(OperatorAsProcessor::notInitialized);
         operator().setForwarder((record, child) -> {
             if (child == null) {
                 context.forward(record);
@@ -43,7 +38,7 @@ final class OperatorAsProcessor
 
     @Override
     public void init(FixedKeyProcessorContext<Object, Object> context) {
-        operator = INITIALIZING.get();
+        operator = INITIALIZING.orElseThrow(OperatorAsProcessor::notInitialized);
         // Operators with fixed keys never choose a child.
         operator().setForwarder((record, child) -> context.forward(InternalFixedKeyRecordFactory.create(record)));
     }
@@ -60,10 +55,14 @@ final class OperatorAsProcessor
 
     private WrappedOperator operator() {
         if (operator == null) {
-            throw new IllegalStateException(
-                    "A ProcessorWrapper must call init() of a wrapped operator in the init() of its own processor");
+            throw notInitialized();
         }
         return operator;
+    }
+
+    private static IllegalStateException notInitialized() {
+        return new IllegalStateException(
+                "A ProcessorWrapper must call init() of a wrapped operator in the init() of its own processor");
     }
 
     /** Does nothing, because the task closes the operator. */
