@@ -74,12 +74,11 @@ final class Catalog {
         // If records were lost by damage, each of them may have used an id.
         highestId += entry.revision() - revision;
         revision = entry.revision() + 1;
-        if (entry.change() instanceof Change.Register register) {
-            add(register, Owner.stored(entry.owner(), 0));
-        } else if (entry.change() instanceof Change.Delete delete) {
-            delete.versions().forEach(number -> delete(delete.subject(), number, delete.permanent()));
-        } else if (entry.change() instanceof Change.Configure configure) {
-            configure(configure.subject(), configure.settings());
+        switch (entry.change()) {
+            case Change.Register register -> add(register, Owner.stored(entry.owner(), 0));
+            case Change.Delete delete ->
+                delete.versions().forEach(number -> delete(delete.subject(), number, delete.permanent()));
+            case Change.Configure configure -> configure(configure.subject(), configure.settings());
         }
         return true;
     }
@@ -139,17 +138,18 @@ final class Catalog {
     }
 
     private long growthBy(Change change) {
-        if (change instanceof Change.Register register) {
-            Schema schema = register.schema();
-            return bytesOf(change.subject())
-                    + (digests.containsKey(schema.id()) ? 0 : ID_BYTES)
-                    + (schemas.containsKey(schema.id()) ? 0 : bytesOf(schema));
-        }
-        if (change instanceof Change.Configure configure) {
-            return (configure.settings().equals(Settings.NONE) ? 0 : bytesOf(change.subject()))
-                    - (settings.containsKey(change.subject()) ? bytesOf(change.subject()) : 0);
-        }
-        return 0;
+        return switch (change) {
+            case Change.Register register -> {
+                Schema schema = register.schema();
+                yield bytesOf(change.subject())
+                        + (digests.containsKey(schema.id()) ? 0 : ID_BYTES)
+                        + (schemas.containsKey(schema.id()) ? 0 : bytesOf(schema));
+            }
+            case Change.Configure configure ->
+                (configure.settings().equals(Settings.NONE) ? 0 : bytesOf(change.subject()))
+                        - (settings.containsKey(change.subject()) ? bytesOf(change.subject()) : 0);
+            case Change.Delete _ -> 0;
+        };
     }
 
     private static long bytesOf(String subject) {

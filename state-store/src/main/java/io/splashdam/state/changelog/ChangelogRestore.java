@@ -83,13 +83,14 @@ public final class ChangelogRestore {
         progress.onPlanned(plan);
         boolean isWholeLogChecked = plan instanceof RestorePlan.Full && changelog.deletesOldRecords();
         ChangelogRestore restore = new ChangelogRestore(stores, store, nowMs, progress, isWholeLogChecked);
-        boolean isReplayed = true;
-        if (plan instanceof RestorePlan.Full full) {
-            stores.discard(store);
-            isReplayed = restore.replay(changelog, full.from(), full.to());
-        } else if (plan instanceof RestorePlan.Tail tail) {
-            isReplayed = restore.replay(changelog, tail.from(), tail.to());
-        }
+        boolean isReplayed = switch (plan) {
+            case RestorePlan.Full full -> {
+                stores.discard(store);
+                yield restore.replay(changelog, full.from(), full.to());
+            }
+            case RestorePlan.Tail tail -> restore.replay(changelog, tail.from(), tail.to());
+            case RestorePlan.Complete _ -> true;
+        };
         return isReplayed ? new Outcome(plan, restore.records) : run(stores, store, changelog, nowMs, progress);
     }
 

@@ -216,30 +216,22 @@ final class MetadataShard {
 
     void replay(MetadataCommand command) {
         commands++;
-        if (command instanceof NodeStarted started) {
-            image = image.withStartCount(started.number());
-        } else if (command instanceof TopicCreated t) {
-            image = image.withTopic(new TopicImage(t.id(), t.name(), t.partitions(), t.configs(), t.createdAtStart()));
-        } else if (command instanceof TopicDeleted deleted) {
-            image = image.withoutTopic(deleted.id());
-        } else if (command instanceof TopicConfigured configured) {
-            image = image.withConfigs(configured.id(), configured.configs());
-        } else if (command instanceof PartitionsAdded added) {
-            image = image.withPartitions(added.id(), added.partitions());
-        } else if (command instanceof ProducerIdsReserved reserved) {
-            nextProducerId = reserved.next();
-        } else if (command instanceof TopicTombstone forgotten) {
-            image = image.withDeletedTopic(forgotten.id());
-        } else if (command instanceof BrokerConfigured configured) {
-            image = image.withBrokerConfigs(configured.broker(), configured.configs());
-        } else if (command instanceof GroupConfigured configured) {
-            image = image.withGroupConfigs(configured.group(), configured.configs());
-        } else if (command instanceof FeatureSet set) {
-            image = image.withFeature(set.name(), set.level(), set.change());
-        } else if (command instanceof SecurityCommand change) {
-            security.replay(change);
-        } else if (command instanceof CommandsCounted counted) {
-            commands = counted.count();
+        switch (command) {
+            case NodeStarted started -> image = image.withStartCount(started.number());
+            case TopicCreated t ->
+                image = image.withTopic(
+                        new TopicImage(t.id(), t.name(), t.partitions(), t.configs(), t.createdAtStart()));
+            case TopicDeleted deleted -> image = image.withoutTopic(deleted.id());
+            case TopicConfigured configured -> image = image.withConfigs(configured.id(), configured.configs());
+            case PartitionsAdded added -> image = image.withPartitions(added.id(), added.partitions());
+            case ProducerIdsReserved reserved -> nextProducerId = reserved.next();
+            case TopicTombstone forgotten -> image = image.withDeletedTopic(forgotten.id());
+            case BrokerConfigured configured ->
+                image = image.withBrokerConfigs(configured.broker(), configured.configs());
+            case GroupConfigured configured -> image = image.withGroupConfigs(configured.group(), configured.configs());
+            case FeatureSet set -> image = image.withFeature(set.name(), set.level(), set.change());
+            case SecurityCommand change -> security.replay(change);
+            case CommandsCounted counted -> commands = counted.count();
         }
     }
 

@@ -26,13 +26,14 @@ final class SecurityState {
 
     void replay(SecurityCommand command) {
         changedKinds.add(command.kind());
-        if (command instanceof SecurityCommand.UserSet set) {
-            users.compute(
-                    set.user(), (user, old) -> set.credentials().isEmpty() ? null : Map.copyOf(set.credentials()));
-        } else if (command instanceof SecurityCommand.AclsChanged changed) {
-            changed.acls().forEach(changed.isCreation() ? acls::add : acls::remove);
-        } else if (command instanceof SecurityCommand.QuotasSet set) {
-            quotas.compute(set.entity(), (entity, old) -> set.values().isEmpty() ? null : Map.copyOf(set.values()));
+        switch (command) {
+            case SecurityCommand.UserSet set ->
+                users.compute(
+                        set.user(), (user, old) -> set.credentials().isEmpty() ? null : Map.copyOf(set.credentials()));
+            case SecurityCommand.AclsChanged changed ->
+                changed.acls().forEach(changed.isCreation() ? acls::add : acls::remove);
+            case SecurityCommand.QuotasSet set ->
+                quotas.compute(set.entity(), (entity, old) -> set.values().isEmpty() ? null : Map.copyOf(set.values()));
         }
     }
 

@@ -115,25 +115,26 @@ final class Follower {
     }
 
     Action decide(Fetched fetched, long nowMs) {
-        if (fetched instanceof Records records) {
-            count(records);
-            Action action = checkGaps(onRecords(records, nowMs), records.deletions(), nowMs);
-            if (partition.isInSync() && partition.flushedEnd() >= records.highWatermark()) {
-                fullCopy.end();
-            }
-            return action;
-        }
         // A leader that cannot read its log has noted the request all the same.
-        if (!fetched.equals(new Refused(ErrorCode.KAFKA_STORAGE_ERROR))) {
+        if (!(fetched instanceof Records) && !fetched.equals(new Refused(ErrorCode.KAFKA_STORAGE_ERROR))) {
             endCopies();
         }
-        if (fetched instanceof Diverged diverged) {
-            return onDiverged(diverged.end());
-        }
-        if (fetched instanceof OutOfRange range) {
-            return onOutOfRange(range);
-        }
-        ErrorCode error = ((Refused) fetched).error();
+        return switch (fetched) {
+            case Records records -> {
+                count(records);
+                Action action = checkGaps(onRecords(records, nowMs), records.deletions(), nowMs);
+                if (partition.isInSync() && partition.flushedEnd() >= records.highWatermark()) {
+                    fullCopy.end();
+                }
+                yield action;
+            }
+            case Diverged diverged -> onDiverged(diverged.end());
+            case OutOfRange range -> onOutOfRange(range);
+            case Refused refused -> onRefused(refused.error());
+        };
+    }
+
+    private Action onRefused(ErrorCode error) {
         LogDamage damage = partition.log().damage();
         if (error != ErrorCode.KAFKA_STORAGE_ERROR || !damage.isIncomplete()) {
             return new Retry(error.name());

@@ -285,16 +285,17 @@ public final class ReplicaFetcher {
     }
 
     private void act(Round current, Follower follower, Follower.Action action, List<LogAdjustment> adjustments) {
-        if (action instanceof Follower.Append append) {
-            append(current, follower, append.records());
-        } else if (action instanceof Follower.Adjust adjust) {
-            remove(follower.partition().log().id());
-            adjustments.add(adjust.adjustment());
-        } else if (action instanceof Follower.Retry retry) {
-            delay(follower, retry.reason());
-        } else if (action instanceof Follower.UseAside) {
-            current.pendingSteps++;
-            services.scheduler().schedule(0, () -> salvage(current, follower));
+        switch (action) {
+            case Follower.Append append -> append(current, follower, append.records());
+            case Follower.Adjust adjust -> {
+                remove(follower.partition().log().id());
+                adjustments.add(adjust.adjustment());
+            }
+            case Follower.Retry retry -> delay(follower, retry.reason());
+            case Follower.UseAside _ -> {
+                current.pendingSteps++;
+                services.scheduler().schedule(0, () -> salvage(current, follower));
+            }
         }
     }
 

@@ -184,12 +184,10 @@ final class SaslSession {
     }
 
     private void take(ServerExchange.Step step, Reply reply) {
-        if (step instanceof ServerExchange.Challenge challenge) {
-            reply.send(response(challenge.message()));
-        } else if (step instanceof ServerExchange.Accepted accepted) {
-            accept(accepted, reply);
-        } else {
-            reject((ServerExchange.Rejected) step, reply);
+        switch (step) {
+            case ServerExchange.Challenge challenge -> reply.send(response(challenge.message()));
+            case ServerExchange.Accepted accepted -> accept(accepted, reply);
+            case ServerExchange.Rejected rejected -> reject(rejected, reply);
         }
     }
 

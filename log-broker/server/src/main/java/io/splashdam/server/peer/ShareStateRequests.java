@@ -39,18 +39,13 @@ final class ShareStateRequests {
         }
         StateRequest first = requests.get(0);
         String groupId = first.key().groupId();
-        if (first instanceof StateRequest.Write) {
-            return writeState(groupId, byTopic);
-        }
-        if (first instanceof StateRequest.Read) {
-            return readState(groupId, byTopic);
-        }
-        if (first instanceof StateRequest.Initialize) {
-            return initializeState(groupId, byTopic);
-        }
-        return first instanceof StateRequest.Delete
-                ? deleteState(groupId, byTopic)
-                : readStateSummary(groupId, byTopic);
+        return switch (first) {
+            case StateRequest.Write _ -> writeState(groupId, byTopic);
+            case StateRequest.Read _ -> readState(groupId, byTopic);
+            case StateRequest.Initialize _ -> initializeState(groupId, byTopic);
+            case StateRequest.Delete _ -> deleteState(groupId, byTopic);
+            case StateRequest.ReadSummary _ -> readStateSummary(groupId, byTopic);
+        };
     }
 
     private static ApiMessage writeState(String groupId, Map<Uuid, List<StateRequest>> byTopic) {

@@ -8,6 +8,7 @@ import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
+import io.splashdam.pipeline.internal.graph.UnknownApplication;
 import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.streams.StreamsConfig;
 import java.nio.charset.StandardCharsets;
@@ -46,13 +47,12 @@ final class Fingerprints {
     }
 
     String of(Part part) {
-        return byPart.computeIfAbsent(part.key(), key -> {
-            if (part instanceof PipelineApplication application) {
-                return ofApplication(application);
-            }
-            return part instanceof PluginDefinition plugin
-                    ? hash(select(plugin.config(), OF_PLUGINS))
-                    : ofConnector((ConnectorDefinition) part);
+        return byPart.computeIfAbsent(part.key(), _ -> switch (part) {
+            case PipelineApplication application -> ofApplication(application);
+            case ConnectorDefinition connector -> ofConnector(connector);
+            case PluginDefinition plugin -> hash(select(plugin.config(), OF_PLUGINS));
+            case UnknownApplication _ ->
+                throw new IllegalStateException("Expected the code of " + part.key() + ", but only its name is known");
         });
     }
 

@@ -46,7 +46,11 @@ record ReportedNodes(ProcessorTopology topology, OrderPlan order, List<Node> nod
         CallSite call = topology.nodeCallSite(node.name()).orElse(new CallSite("", "", 0));
         return new Node(
                 node.name(),
-                node instanceof SourceNode ? Kind.SOURCE : node instanceof SinkNode ? Kind.SINK : Kind.PROCESSOR,
+                switch (node) {
+                    case SourceNode _ -> Kind.SOURCE;
+                    case ProcessorNode _ -> Kind.PROCESSOR;
+                    case SinkNode _ -> Kind.SINK;
+                },
                 subTopology.id(),
                 node.parents(),
                 topics(node).stream()
@@ -67,9 +71,10 @@ record ReportedNodes(ProcessorTopology topology, OrderPlan order, List<Node> nod
     }
 
     private static List<String> topics(TopologyNode node) {
-        if (node instanceof SourceNode source) {
-            return source.topicsOrPattern();
-        }
-        return node instanceof SinkNode sink && sink.topicExtractor() == null ? List.of(sink.topic()) : List.of();
+        return switch (node) {
+            case SourceNode source -> source.topicsOrPattern();
+            case ProcessorNode _ -> List.of();
+            case SinkNode sink -> sink.topicExtractor() == null ? List.of(sink.topic()) : List.of();
+        };
     }
 }

@@ -33,22 +33,26 @@ final class RestoreReport implements RestoreProgress {
     public void onPlanned(RestorePlan plan) {
         loggedMs = clock.millis();
         reportedRecords = 0;
-        if (plan instanceof RestorePlan.Full full) {
-            endOffset = full.to();
-            listener.onRestoreStart(KafkaPartitions.of(changelog), store, full.from(), full.to(), full.reason());
-            if (full.to() > full.from()) {
-                log.info(
-                        "Store {}, {}: restoring from the beginning, offsets {} to {}: {}",
-                        store,
-                        changelog,
-                        full.from(),
-                        full.to(),
-                        full.reason());
+        switch (plan) {
+            case RestorePlan.Full full -> {
+                endOffset = full.to();
+                listener.onRestoreStart(KafkaPartitions.of(changelog), store, full.from(), full.to(), full.reason());
+                if (full.to() > full.from()) {
+                    log.info(
+                            "Store {}, {}: restoring from the beginning, offsets {} to {}: {}",
+                            store,
+                            changelog,
+                            full.from(),
+                            full.to(),
+                            full.reason());
+                }
             }
-        } else if (plan instanceof RestorePlan.Tail tail) {
-            endOffset = tail.to();
-            listener.onRestoreStart(KafkaPartitions.of(changelog), store, tail.from(), tail.to(), "");
-            log.info("Store {}, {}: replaying offsets {} to {}", store, changelog, tail.from(), tail.to());
+            case RestorePlan.Tail tail -> {
+                endOffset = tail.to();
+                listener.onRestoreStart(KafkaPartitions.of(changelog), store, tail.from(), tail.to(), "");
+                log.info("Store {}, {}: replaying offsets {} to {}", store, changelog, tail.from(), tail.to());
+            }
+            case RestorePlan.Complete _ -> {}
         }
     }
 

@@ -61,8 +61,10 @@ public final class StorePositions {
     }
 
     static long from(RestorePlan plan) {
-        return plan instanceof RestorePlan.Full full
-                ? full.from()
-                : plan instanceof RestorePlan.Tail tail ? tail.from() : plan.to();
+        return switch (plan) {
+            case RestorePlan.Full full -> full.from();
+            case RestorePlan.Tail tail -> tail.from();
+            case RestorePlan.Complete complete -> complete.to();
+        };
     }
 }

@@ -90,15 +90,14 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
     }
 
     private boolean runsOnWorker(TopologyNode node) {
-        if (node instanceof SourceNode source) {
-            return source.watermarks() == null && source.topics().stream().noneMatch(topology::isRepartition);
-        }
-        if (node instanceof SinkNode sink) {
-            return topology.isRepartition(sink.topic());
-        }
-        return node instanceof ProcessorNode processor
-                && processor.stores().isEmpty()
-                && STATELESS.contains(processor.operator().kind());
+        return switch (node) {
+            case SourceNode source ->
+                source.watermarks() == null && source.topics().stream().noneMatch(topology::isRepartition);
+            case ProcessorNode processor ->
+                processor.stores().isEmpty()
+                        && STATELESS.contains(processor.operator().kind());
+            case SinkNode sink -> topology.isRepartition(sink.topic());
+        };
     }
 
     /** Returns true if some of the threads that the user has asked for get no work. */

@@ -50,30 +50,27 @@ public final class Codecs {
      * @param hasOldValues true to convert each entry that leaves the store, because it may lack fields of the present class
      */
     public static Codec<?> reporting(Codec<?> codec, String store, boolean hasOldValues) {
-        if (codec instanceof HeadersCodec<?> values) {
-            return new HeadersCodec<>(reporting(values.inner(), store, hasOldValues), values.current());
-        }
-        if (codec instanceof WindowedCodec<?> windowed) {
-            return new WindowedCodec<>(reporting(windowed.inner(), store, hasOldValues), windowed.size());
-        }
-        // Any bytes are a string, and the most common keys need no further call.
-        return StandardCodecs.STRING.equals(codec) ? codec : new StateCodec<>(codec, store, hasOldValues);
+        return switch (codec) {
+            case HeadersCodec<?> values ->
+                new HeadersCodec<>(reporting(values.inner(), store, hasOldValues), values.current());
+            case WindowedCodec<?> windowed ->
+                new WindowedCodec<>(reporting(windowed.inner(), store, hasOldValues), windowed.size());
+            // Any bytes are a string, and the most common keys need no further call.
+            default -> StandardCodecs.STRING.equals(codec) ? codec : new StateCodec<>(codec, store, hasOldValues);
+        };
     }
 
     /** Returns a codec of a store whose serde receives the headers of the current record instead of empty ones. */
     public static Codec<?> withCurrentHeaders(Codec<?> codec, Supplier<Headers> current) {
-        if (codec instanceof HeadersCodec<?> values) {
-            return new HeadersCodec<>(values.inner(), current);
-        }
-        if (codec instanceof WindowedCodec<?> windowed) {
-            return new WindowedCodec<>(withCurrentHeaders(windowed.inner(), current), windowed.size());
-        }
-        if (codec instanceof StateCodec<?> state) {
-            return new StateCodec<>(withCurrentHeaders(state.inner(), current), state.store(), state.hasOldValues());
-        }
-        return codec instanceof StoreCodec<?> calling
-                ? new StoreCodec<>(calling.serde(), calling.topic(), current)
-                : codec;
+        return switch (codec) {
+            case HeadersCodec<?> values -> new HeadersCodec<>(values.inner(), current);
+            case WindowedCodec<?> windowed ->
+                new WindowedCodec<>(withCurrentHeaders(windowed.inner(), current), windowed.size());
+            case StateCodec<?> state ->
+                new StateCodec<>(withCurrentHeaders(state.inner(), current), state.store(), state.hasOldValues());
+            case StoreCodec<?> calling -> new StoreCodec<>(calling.serde(), calling.topic(), current);
+            default -> codec;
+        };
     }
 
     private static Codec<?> of(Serde<?> serde, Function<Serde<?>, Codec<?>> calling) {

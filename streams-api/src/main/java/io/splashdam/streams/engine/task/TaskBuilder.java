@@ -180,16 +180,16 @@ public final class TaskBuilder {
         }
         Map<String, TaskInput> sources = new LinkedHashMap<>();
         for (TopologyNode topologyNode : subTopology.nodes()) {
-            if (topologyNode instanceof SourceNode source) {
-                source.topics().forEach(topic -> sources.put(topic, source(source, topic)));
-            } else if (topologyNode instanceof ProcessorNode processor) {
-                join(topologyNode, operator(processor, stores));
-            } else if (topologyNode instanceof SinkNode sink) {
-                Operator writer = sinks.build(sink);
-                mergedSinks.stream()
-                        .filter(merged -> merged.sink().name().equals(sink.name()))
-                        .forEach(merged -> addMerge(merged, (TopicSink) writer, Objects.requireNonNull(stores)));
-                join(topologyNode, writer);
+            switch (topologyNode) {
+                case SourceNode source -> source.topics().forEach(topic -> sources.put(topic, source(source, topic)));
+                case ProcessorNode processor -> join(topologyNode, operator(processor, stores));
+                case SinkNode sink -> {
+                    Operator writer = sinks.build(sink);
+                    mergedSinks.stream()
+                            .filter(merged -> merged.sink().name().equals(sink.name()))
+                            .forEach(merged -> addMerge(merged, (TopicSink) writer, Objects.requireNonNull(stores)));
+                    join(topologyNode, writer);
+                }
             }
         }
         sources.values().forEach(input -> input.setStores(stores));

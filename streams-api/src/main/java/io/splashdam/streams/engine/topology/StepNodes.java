@@ -74,16 +74,16 @@ public record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> cor
 
     /** Prefers, in this order: a node with a store, another operator, one that only passes records on, a source, and a sink. */
     private static int rank(ProcessorTopology topology, TopologyNode node) {
-        if (node instanceof ProcessorNode processor) {
-            return !processor.stores().isEmpty() ? 5 : OperatorKind.PASS.is(node) ? 3 : 4;
-        }
-        if (node instanceof SourceNode source) {
-            // A sender only passes its input on to the source that deserializes it.
-            boolean isInner = source.route() instanceof KeyRoute.Sent
-                    || source.asDeclared().topics().stream().anyMatch(topology::isRepartition);
-            return isInner ? 1 : 2;
-        }
-        return 0;
+        return switch (node) {
+            case ProcessorNode processor -> !processor.stores().isEmpty() ? 5 : OperatorKind.PASS.is(node) ? 3 : 4;
+            case SourceNode source -> {
+                // A sender only passes its input on to the source that deserializes it.
+                boolean isInner = source.route() instanceof KeyRoute.Sent
+                        || source.asDeclared().topics().stream().anyMatch(topology::isRepartition);
+                yield isInner ? 1 : 2;
+            }
+            case SinkNode _ -> 0;
+        };
     }
 
     /** Returns the step that has a node. */
@@ -141,9 +141,11 @@ public record StepNodes(CallSite call, TopologyNode main, List<TopologyNode> cor
     }
 
     private static Stream<String> topicsOf(TopologyNode node) {
-        if (node instanceof SourceNode source) {
-            return Stream.of(String.join(", ", source.asDeclared().topicsOrPattern()));
-        }
-        return node instanceof SinkNode sink ? Stream.of(sink.topic()) : Stream.empty();
+        return switch (node) {
+            case SourceNode source ->
+                Stream.of(String.join(", ", source.asDeclared().topicsOrPattern()));
+            case ProcessorNode _ -> Stream.empty();
+            case SinkNode sink -> Stream.of(sink.topic());
+        };
     }
 }

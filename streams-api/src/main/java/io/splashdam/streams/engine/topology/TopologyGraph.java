@@ -88,9 +88,12 @@ public record TopologyGraph(
         }
         UnaryOperator<String> topics = topic -> repartitions.containsKey(topic) ? rename.apply(topic) : topic;
         return withNodes(
-                node -> node instanceof SourceNode source
-                        ? source.withTopics(source.topics().stream().map(topics).toList())
-                        : node instanceof SinkNode sink ? sink.withTopic(topics.apply(sink.topic())) : node,
+                node -> switch (node) {
+                    case SourceNode source ->
+                        source.withTopics(source.topics().stream().map(topics).toList());
+                    case ProcessorNode processor -> processor;
+                    case SinkNode sink -> sink.withTopic(topics.apply(sink.topic()));
+                },
                 renamed);
     }
 

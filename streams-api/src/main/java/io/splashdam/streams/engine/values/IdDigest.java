@@ -102,59 +102,40 @@ public final class IdDigest {
     }
 
     private void write(@Nullable Object value, ByteSink into) {
-        if (value == null) {
-            into.writeByte(NULL);
-        } else if (value instanceof String text) {
-            writeText(text, into);
-        } else if (value instanceof Integer number) {
-            writeInteger(number, into);
-        } else if (value instanceof Long number) {
-            writeInteger(number, into);
-        } else if (value instanceof Instant instant) {
-            into.writeByte(INSTANT);
-            into.writeVarlong(instant.getEpochSecond());
-            into.writeUnsignedVarint(instant.getNano());
-        } else if (value instanceof Record) {
-            writeObject(value, into);
-        } else {
-            writeOther(value, into);
+        switch (value) {
+            case null -> into.writeByte(NULL);
+            case String text -> writeText(text, into);
+            case Integer number -> writeInteger(number, into);
+            case Long number -> writeInteger(number, into);
+            case Instant instant -> {
+                into.writeByte(INSTANT);
+                into.writeVarlong(instant.getEpochSecond());
+                into.writeUnsignedVarint(instant.getNano());
+            }
+            case Record _ -> writeObject(value, into);
+            default -> writeOther(value, into);
         }
     }
 
     private void writeOther(Object value, ByteSink into) {
-        if (value instanceof Enum<?> constant) {
-            into.writeByte(CONSTANT);
-            into.writeLong(shapeOf(constant.getDeclaringClass()).nameHash);
-            writeText(constant.name(), into);
-        } else if (isText(value)) {
-            writeText(value.toString(), into);
-        } else if (isSmallInteger(value)) {
-            writeInteger(((Number) value).longValue(), into);
-        } else if (value instanceof JsonNode) {
-            writeJson(value, into);
-        } else if (value instanceof Map<?, ?> map) {
-            writeSorted(map.entrySet(), into);
-        } else if (value instanceof Set<?> set) {
-            writeSorted(set, into);
-        } else if (value instanceof Collection<?> elements) {
-            writeSequence(elements, into);
-        } else if (value instanceof Object[] array) {
-            writeSequence(Arrays.asList(array), into);
-        } else if (value instanceof Map.Entry<?, ?> entry) {
-            writeSequence(Arrays.asList(entry.getKey(), entry.getValue()), into);
-        } else if (value instanceof Optional<?> optional) {
-            write(optional.orElse(null), into);
-        } else {
-            writeOnce(value, into);
+        switch (value) {
+            case Enum<?> constant -> {
+                into.writeByte(CONSTANT);
+                into.writeLong(shapeOf(constant.getDeclaringClass()).nameHash);
+                writeText(constant.name(), into);
+            }
+            // Avro has its own class for strings.
+            case CharSequence _, Character _, UUID _, Temporal _ -> writeText(value.toString(), into);
+            case Number number when isSmallInteger(number) -> writeInteger(number.longValue(), into);
+            case JsonNode _ -> writeJson(value, into);
+            case Map<?, ?> map -> writeSorted(map.entrySet(), into);
+            case Set<?> set -> writeSorted(set, into);
+            case Collection<?> elements -> writeSequence(elements, into);
+            case Object[] array -> writeSequence(Arrays.asList(array), into);
+            case Map.Entry<?, ?> entry -> writeSequence(Arrays.asList(entry.getKey(), entry.getValue()), into);
+            case Optional<?> optional -> write(optional.orElse(null), into);
+            default -> writeOnce(value, into);
         }
-    }
-
-    /** Avro has its own class for strings. */
-    private static boolean isText(Object value) {
-        return value instanceof CharSequence
-                || value instanceof Character
-                || value instanceof UUID
-                || value instanceof Temporal;
     }
 
     private static boolean isSmallInteger(Object value) {

@@ -55,24 +55,18 @@ final class ShareShard implements CoordinatorShard {
     }
 
     private Outcome decide(StateRequest request, @Nullable Entry entry, long wallMs) {
-        if (request instanceof StateRequest.Write write) {
-            return entry == null ? Outcome.of(ErrorCode.INVALID_REQUEST) : write(write, entry, wallMs);
-        }
-        if (request instanceof StateRequest.Read read) {
-            return entry == null ? Outcome.of(ErrorCode.INVALID_REQUEST) : read(read, entry, wallMs);
-        }
-        if (request instanceof StateRequest.Initialize initialize) {
-            return initialize(initialize, entry, wallMs);
-        }
-        if (!exists(request.key())) {
-            return Outcome.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-        }
-        if (entry == null) {
-            return Outcome.of(ErrorCode.NONE);
-        }
-        return request instanceof StateRequest.Delete
-                ? Outcome.written(ShareRecords.tombstone(request.key()))
-                : summarize(entry);
+        return switch (request) {
+            case StateRequest.Write write ->
+                entry == null ? Outcome.of(ErrorCode.INVALID_REQUEST) : write(write, entry, wallMs);
+            case StateRequest.Read read ->
+                entry == null ? Outcome.of(ErrorCode.INVALID_REQUEST) : read(read, entry, wallMs);
+            case StateRequest.Initialize initialize -> initialize(initialize, entry, wallMs);
+            case StateRequest.Delete _, StateRequest.ReadSummary _
+            when !exists(request.key()) -> Outcome.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+            case StateRequest.Delete _ ->
+                entry == null ? Outcome.of(ErrorCode.NONE) : Outcome.written(ShareRecords.tombstone(request.key()));
+            case StateRequest.ReadSummary _ -> entry == null ? Outcome.of(ErrorCode.NONE) : summarize(entry);
+        };
     }
 
     private Outcome write(StateRequest.Write write, Entry entry, long wallMs) {

@@ -73,19 +73,18 @@ public final class CallStages {
 
     /** Returns the nodes that must not have a later stage than a node, besides its parents. */
     private Stream<? extends TopologyNode> awaited(TopologyNode node) {
-        if (node instanceof SinkNode sink) {
-            return sinks(sink.topic()::equals);
-        }
-        if (node instanceof SourceNode source) {
-            return sinks(topic -> source.topics().contains(topic) && isInMemory.test(topic));
-        }
-        if (!(node instanceof ProcessorNode processor)) {
-            return Stream.empty();
-        }
+        return switch (node) {
+            case SinkNode sink -> sinks(sink.topic()::equals);
+            case SourceNode source -> sinks(topic -> source.topics().contains(topic) && isInMemory.test(topic));
+            case ProcessorNode processor -> awaitedBy(processor);
+        };
+    }
+
+    private Stream<TopologyNode> awaitedBy(ProcessorNode processor) {
         // A processor sees the stream time, which all sources of its task advance.
         Stream<SourceNode> sources = subTopologies.stream()
                 .filter(subTopology ->
-                        processor.operator().isCustom() && subTopology.nodes().contains(node))
+                        processor.operator().isCustom() && subTopology.nodes().contains(processor))
                 .flatMap(subTopology -> subTopology.sources().stream());
         return Stream.concat(
                 sources,
