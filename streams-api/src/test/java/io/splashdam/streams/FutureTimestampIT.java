@@ -146,7 +146,7 @@ class FutureTimestampIT {
     }
 
     @Test
-    void onWorkerThreads() throws Exception {
+    void beforeARepartitioningOnSeveralThreads() throws Exception {
         rig.lines.write(new TopicPartition("orders", 0), "k", "outlier", timeMs + 50 * MINUTE_MS);
         expected.add("outlier");
         for (int i = 0; i < 20; i++) {

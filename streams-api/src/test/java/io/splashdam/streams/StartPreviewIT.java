@@ -64,7 +64,8 @@ class StartPreviewIT {
                 .count();
 
         assertThat(preview(stateless, "num.stream.threads", 3))
-                .contains("3 of 3 threads can work", "one thread, except for their stateless first stage");
+                .contains("3 of 3 threads can work")
+                .doesNotContain("share one thread");
         assertThat(preview(joining, "num.stream.threads", 6))
                 .contains("4 of 6 threads can work", "More threads need more partitions");
         assertThat(preview(joining, "num.stream.threads", 4, "exchange", "local"))

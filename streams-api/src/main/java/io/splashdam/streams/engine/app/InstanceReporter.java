@@ -68,7 +68,7 @@ public final class InstanceReporter {
         List<Node> nodes = nodes();
         List<TaskMeter> tasks = meter.tasks();
         Throwable failure = app.failure();
-        // Workers and the global thread are not stream threads, but run operators too.
+        // The global thread is not a stream thread, but runs operators too.
         int busyThreads = (int) tasks.stream().map(TaskMeter::thread).distinct().count();
         return new InstanceReport(
                 context.applicationId(),

@@ -59,7 +59,6 @@ final class StandaloneThreads {
                 logClient.source(config.guarantee()),
                 share.groupIn(plan.tasks(), firstPlan),
                 share::has,
-                ThreadShare.workers(shares, share, config.threads()),
                 () -> watch.isOutdated(plan));
         if (election == null) {
             return tasks;

@@ -53,18 +53,6 @@ record ThreadShare(List<SubTopology> group, int number, int of) {
         return assigned.stream().map(group -> new ThreadShare(group, 0, 1)).toList();
     }
 
-    /**
-     * Returns the number of worker threads of a share. The threads that get no share of their own are distributed over
-     * the shares with several sub-topologies.
-     */
-    static int workers(List<ThreadShare> all, ThreadShare share, int threads) {
-        List<ThreadShare> connected =
-                all.stream().filter(each -> each.group.size() > 1).toList();
-        int index = connected.indexOf(share);
-        int spare = threads - all.size();
-        return index < 0 ? 0 : (spare + connected.size() - 1 - index) / connected.size();
-    }
-
     /** Returns the sub-topologies of this share as a later plan has them, with those that it has inserted before them. */
     List<SubTopology> groupIn(TaskPlan later, TaskPlan first) {
         Map<Integer, SubTopology> byId = new HashMap<>();

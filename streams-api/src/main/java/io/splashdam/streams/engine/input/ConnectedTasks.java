@@ -32,14 +32,13 @@ public final class ConnectedTasks {
 
     private final boolean isInterleaving;
     private final boolean hasSeveralInputs;
-    private final boolean isExchanging;
     private final Collection<Task> tasks;
     private final PostponedSteps postponed;
     private final List<Lane> overtaken = new ArrayList<>();
     private Merge<Lane> merge = new Merge<>(List.of());
     private int laneCount;
-    private Predicate<Lane> isIncluded = lane -> true;
-    private boolean isWaiting;
+    private final boolean isWaiting;
+    private boolean isStopped;
     private boolean needsRound;
     private boolean awaitsScan;
 
@@ -84,7 +83,6 @@ public final class ConnectedTasks {
             }
         }
         this.isInterleaving = isAnyInterleaving;
-        this.isExchanging = tasks.size() > 1;
         this.hasSeveralInputs = hasAnySeveralInputs;
         this.deferring = tasks.keySet().stream()
                 .filter(task -> task.deferring().isPresent())
@@ -269,35 +267,25 @@ public final class ConnectedTasks {
         }
         if (count != laneCount || hasMoved) {
             laneCount = count;
-            merge = new Merge<>(queues.stream()
-                    .flatMap(queue -> queue.lanes().stream())
-                    .filter(isIncluded)
-                    .toList());
+            merge = new Merge<>(
+                    isStopped
+                            ? List.of()
+                            : queues.stream()
+                                    .flatMap(queue -> queue.lanes().stream())
+                                    .toList());
         }
         merge.refresh();
     }
 
-    /**
-     * Leaves out all records but those whose results a worker has computed. These wait for older records only if a task
-     * depends on their order.
-     */
-    void keepOnlyComputed(boolean isOrdered) {
-        isIncluded = Lane::hasWorker;
+    /** Leaves the queued records to the next run. Postponed steps still run. */
+    void stopInput() {
+        isStopped = true;
         laneCount = -1;
         blockedBy = null;
-        isWaiting &= isOrdered || tasks.stream().anyMatch(Task::dependsOnStreamTime);
     }
 
     boolean hasSeveralInputs() {
         return hasSeveralInputs;
-    }
-
-    /** Returns true if workers may run the stateless tasks. */
-    boolean allowsWorkers() {
-        return isExchanging
-                && !hasSeveralInputs
-                && (clock == null || clock.awaitsOnlyInputs())
-                && queues.stream().noneMatch(RecordQueue::isSplit);
     }
 
     /**

@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Holds the records of one writer in one partition, until their task processes them one by one. All producers outside of
  * the pipeline count as one writer.
  *
- * <p>Owned by the stream thread. If the task is an {@link OffloadedTask}, the lane holds the worker's results, and
- * processing a record releases its results.
+ * <p>Owned by the stream thread.
  */
 final class Lane implements Merge.Input {
     private final RecordQueue queue;
@@ -51,7 +50,6 @@ final class Lane implements Merge.Input {
 
     private final Deque<Slice> slices = new ArrayDeque<>();
     private final @Nullable PackedInput packed;
-    private @Nullable OffloadedTask worker;
 
     /** Null if no round is needed to know that the lane has no further records. */
     private @Nullable WriterClock clock;
@@ -193,22 +191,13 @@ final class Lane implements Merge.Input {
 
     /** Returns true if the {@link #lowerBound} changes only when records or promises arrive. */
     boolean dependsOnlyOnLog() {
-        return clock != null && worker == null && !queue.isIdling();
-    }
-
-    /** Lets a worker thread run the task. Must be called before the first record. */
-    void runOn(WorkerPool workers) {
-        worker = new OffloadedTask(workers, queue.task(), input);
+        return clock != null && !queue.isIdling();
     }
 
     /** See {@link RecordQueue#valueCodec}. */
     @Nullable
     Codec<?> valueCodec() {
-        return worker == null && packed == null ? input.usedValueCodec() : null;
-    }
-
-    boolean hasWorker() {
-        return worker != null;
+        return packed == null ? input.usedValueCodec() : null;
     }
 
     /** Continues at a row. The lane must be empty. */
@@ -277,11 +266,7 @@ final class Lane implements Merge.Input {
             return;
         }
         sizeBytes += RecordQueue.sizeBytes(batch);
-        if (worker == null) {
-            slices.add(new WholeBatch(batch, input));
-        } else {
-            worker.add(batch);
-        }
+        slices.add(new WholeBatch(batch, input));
     }
 
     long sizeBytes() {
@@ -292,7 +277,7 @@ final class Lane implements Merge.Input {
         return sizeBytes() == 0;
     }
 
-    /** Returns true if a record can be processed, and reads it. False if the lane is empty, or waits for its worker or a scan. */
+    /** Returns true if a record can be processed, and reads it. False if the lane is empty, or waits for a scan. */
     @Override
     public boolean hasNext() {
         return isRead || readNext();
@@ -361,7 +346,7 @@ final class Lane implements Merge.Input {
     /** Compares a tentative record with those that have arrived behind it. Returns true if its position has changed. */
     boolean reconsider() {
         long beforeMs = position.timeMs();
-        if (isTentative() && (hasGrown || worker != null)) {
+        if (isTentative() && hasGrown) {
             lookAhead();
         }
         return position.timeMs() != beforeMs;
@@ -374,9 +359,6 @@ final class Lane implements Merge.Input {
         Slice first = slices.element();
         for (Slice slice : slices) {
             left = compareWith(slice, slice.equals(first) ? index + 1 : slice.from(), left);
-        }
-        while (left > 0 && addComputed()) {
-            left = compareWith(slices.getLast(), slices.getLast().from(), left);
         }
         PackedInput blocks = packed == null ? null : packed.remaining();
         while (left > 0 && blocks != null && blocks.unpackNext()) {
@@ -427,15 +409,7 @@ final class Lane implements Merge.Input {
         }
     }
 
-    private boolean addComputed() {
-        Slice computed = worker == null ? null : worker.poll();
-        return computed != null && slices.add(computed);
-    }
-
     private @Nullable Slice firstSlice() {
-        if (slices.isEmpty()) {
-            addComputed();
-        }
         if (packed != null && slices.isEmpty() && packed.unpackNext()) {
             slices.add(packed);
             sizeBytes += RecordQueue.sizeBytes(packed.batch());
@@ -473,7 +447,7 @@ final class Lane implements Merge.Input {
 
     private Position promisedLowerBound(long ofRound) {
         updateClockIfEmpty();
-        boolean expectsMore = isTentative() ? worker != null && worker.hasMore() : !isEmpty() || queue.isIdling();
+        boolean expectsMore = !isTentative() && (!isEmpty() || queue.isIdling());
         Position promised = expectsMore
                 ? Position.FIRST
                 : clock != null

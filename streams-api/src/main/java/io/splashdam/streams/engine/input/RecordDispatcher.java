@@ -29,7 +29,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the records that a thread has read to its tasks, one at a time and in short {@linkplain TimeSlice time slices}
@@ -77,8 +76,6 @@ public final class RecordDispatcher {
 
     /** The number of queues that have several lanes. */
     private long splitQueues;
-
-    private @Nullable WorkerPool workers;
 
     public RecordDispatcher(
             TaskPlan plan,
@@ -180,31 +177,10 @@ public final class RecordDispatcher {
         return totalBytes / Math.max(1, splitQueues);
     }
 
-    /**
-     * Lets worker threads run the stateless tasks before a repartitioning in memory. Their results are processed at the
-     * end of a run whether or not older records remain, so tasks with several inputs must not depend on them.
-     */
-    public void startWorkers(int count) {
-        List<RecordQueue> stateless = groups.stream()
-                .filter(ConnectedTasks::allowsWorkers)
-                .flatMap(group -> group.queues().stream())
-                .filter(queue -> queue.task().isStateless())
-                .toList();
-        if (!stateless.isEmpty()) {
-            WorkerPool started = new WorkerPool(count, stateless.size(), runner.workerLimit(), timeSlice::wakeup);
-            stateless.forEach(queue -> queue.lanes().forEach(lane -> lane.runOn(started)));
-            workers = started;
-        }
-    }
-
-    /** Stops the workers and the scans. From now on, only the records for which workers have called functions are processed. */
-    public void stopWorkers(OrderPlan order) {
+    /** Stops the scans, and leaves the queued records to the next run. Postponed steps still run. */
+    public void stopInput() {
         scanner.setQueues(List.of());
-        if (workers != null) {
-            workers.close();
-        }
-        groups.forEach(group -> group.keepOnlyComputed(group.tasks().stream()
-                .anyMatch(task -> order.isOrdered(task.id().subtopology()))));
+        groups.forEach(ConnectedTasks::stopInput);
     }
 
     /** Adds a copy of a batch to the queue of its partition. */

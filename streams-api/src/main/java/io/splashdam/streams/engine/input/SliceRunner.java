@@ -21,10 +21,6 @@ final class SliceRunner {
     /** Exchanges are drained at least after so many records. */
     private static final int MAX_RUN_RECORDS = 512;
 
-    // The results of workers have to be processed before the thread can close.
-    private static final long WORKER_RESULTS_BUDGET_MS = 250;
-    private static final int MAX_WORKER_RESULTS = 128 * 1024;
-
     private final TimeSlice timeSlice;
     private final LocalPartitions exchanges;
     private final TaskMetricsRecorder metrics;
@@ -32,7 +28,6 @@ final class SliceRunner {
     private final BooleanSupplier areOutputsFull;
     private final Map<TopicPartition, Long> nextOffsets = new LinkedHashMap<>();
     private final WorkLimit exchangeLimit = new WorkLimit(TimeSlice.DURATION_MS, 1, MAX_RUN_RECORDS);
-    private final WorkLimit workerLimit = new WorkLimit(WORKER_RESULTS_BUDGET_MS, 1, MAX_WORKER_RESULTS);
 
     /** The group with which the next time slice begins, so that a slow one does not keep the others from running. */
     private int nextGroup;
@@ -40,8 +35,6 @@ final class SliceRunner {
     // The state of the current time slice.
     private final Set<Alignment> exhausted = new HashSet<>();
     private boolean isSliceOver;
-    private int exchangedRecords;
-    private long exchangedNs;
 
     SliceRunner(
             TimeSlice timeSlice,
@@ -54,11 +47,6 @@ final class SliceRunner {
         this.metrics = metrics;
         this.waits = waits;
         this.areOutputsFull = areOutputsFull;
-    }
-
-    /** Returns the limit for the results of workers, which follows the time that the exchanged records take. */
-    WorkLimit workerLimit() {
-        return workerLimit;
     }
 
     /** See {@link RecordDispatcher#nextOffsets}. */
@@ -76,14 +64,11 @@ final class SliceRunner {
         int records = 0;
         timeSlice.begin();
         isSliceOver = false;
-        exchangedRecords = 0;
-        exchangedNs = 0;
         exhausted.clear();
         for (int i = 0; i < groups.size() && !isSliceOver; i++) {
             nextGroup %= groups.size();
             records += takeTurn(groups.get(nextGroup++), nowMs);
         }
-        workerLimit.record(exchangedRecords, exchangedNs);
         return records;
     }
 
@@ -182,10 +167,7 @@ final class SliceRunner {
         if (records > 0) {
             long startNs = System.nanoTime();
             exchanges.drain();
-            long elapsedNs = System.nanoTime() - startNs;
-            exchangeLimit.record(records, elapsedNs);
-            exchangedRecords += records;
-            exchangedNs += elapsedNs;
+            exchangeLimit.record(records, System.nanoTime() - startNs);
         }
     }
 

@@ -4,7 +4,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the engine's thread wait until an asynchronous call or a worker has a result. A wake-up that arrives while the
+ * Lets the engine's thread wait until an asynchronous call has a result. A wake-up that arrives while the
  * thread is not waiting ends its next wait.
  *
  * <p>{@link #wakeup} may be called by any thread, all other methods only by the engine's thread. The

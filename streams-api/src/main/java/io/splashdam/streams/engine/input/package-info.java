@@ -7,8 +7,7 @@
  *   SliceRunner repeats this until its TimeSlice is over
  * </pre>
  *
- * <p>The stream thread owns all state. An {@link OffloadedTask} runs on the threads of a {@link WorkerPool}, and {@link
- * WriterProgress} sends its requests on a background thread.
+ * <p>The stream thread owns all state. {@link WriterProgress} sends its requests on a background thread.
  */
 @NullMarked
 package io.splashdam.streams.engine.input;

@@ -279,7 +279,7 @@ class KafkaSource implements RecordSource {
     void onRefused(InconsistentGroupProtocolException refusal) {}
 
     /**
-     * A wake-up ends a poll before it has fetched anything or taken part in a rebalance. Asynchronous calls and workers
+     * A wake-up ends a poll before it has fetched anything or taken part in a rebalance. Asynchronous calls
      * can cause one before each poll, so the poll is repeated without waiting.
      */
     private ConsumerRecords<Object, Object> pollConsumer(long timeoutMs) {

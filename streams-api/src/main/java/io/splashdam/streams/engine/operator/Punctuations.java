@@ -112,11 +112,6 @@ public final class Punctuations {
         return expirations;
     }
 
-    /** Returns true if a punctuation by stream time is scheduled. */
-    public boolean hasAnyByStreamTime() {
-        return !byStreamTime.isEmpty();
-    }
-
     /** Runs the punctuations that are due at a stream time. Returns true if there were any. */
     public boolean runByStreamTime(long streamTimeMs) {
         return streamTimeMs != TaskProgress.NONE && run(byStreamTime, null, streamTimeMs);

@@ -34,7 +34,7 @@ public final class TaskProgress {
     private long streamTimeMs = NONE;
     private long wallClockMs;
     private boolean isCommitRequested;
-    /** Written only by the thread that runs the task, which may be a worker thread. */
+    /** Written only by the thread that runs the task. */
     private volatile long droppedCount;
 
     /**

@@ -1,41 +1,20 @@
 package io.splashdam.streams.engine.plan;
 
-import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.remedy.Remedy;
-import io.splashdam.streams.engine.topology.OperatorKind;
-import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
-import io.splashdam.streams.engine.topology.SinkNode;
-import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.engine.topology.SubTopology;
-import io.splashdam.streams.engine.topology.TopologyNode;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Says how many threads of an instance can work (docs/internals/design/exchange.md). Immutable. */
 public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan tasks, ExchangeMode exchange) {
-    private static final Set<OperatorKind> STATELESS = EnumSet.of(
-            OperatorKind.PASS,
-            OperatorKind.MAP_VALUES,
-            OperatorKind.FILTER,
-            OperatorKind.BRANCH,
-            OperatorKind.FLAT_MAP_VALUES,
-            OperatorKind.SELECT_KEY,
-            OperatorKind.MAP,
-            OperatorKind.FLAT_MAP);
-
     /**
      * Holds what the settings and the log say about threads.
      *
      * @param count {@code num.stream.threads}
      * @param hasGroups true if the log lets instances share their tasks
-     * @param allowsWorkers false if an exception handler may write dead letters
      * @param isFollowed true if the tasks follow the threads; see {@link TaskLimit#followsThreads}
      */
-    public record Setting(int count, boolean hasGroups, boolean allowsWorkers, boolean isFollowed) {
-        public static final Setting ONE = new Setting(1, false, true, false);
+    public record Setting(int count, boolean hasGroups, boolean isFollowed) {
+        public static final Setting ONE = new Setting(1, false, false);
     }
 
     /** Returns the number of threads that get work if the instance runs alone. */
@@ -43,8 +22,9 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
         if (setting.hasGroups && exchange.hasTopics()) {
             return Math.min(setting.count, tasks.taskCount());
         }
-        int groups = tasks.groups().size();
-        return Math.min(setting.count, sharesPartitions() ? widestStage() : groups + tasksOfWorkers());
+        return Math.min(
+                setting.count,
+                sharesPartitions() ? widestStage() : tasks.groups().size());
     }
 
     /** Returns true if each thread runs some partitions of all stages, and false if it runs whole groups of stages. */
@@ -66,40 +46,6 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
         return tasks.partitions().values().stream().reduce(0, Math::max);
     }
 
-    /** Predicts the choice of {@code RecordDispatcher.startWorkers}, which knows the running tasks. */
-    private int tasksOfWorkers() {
-        return tasks.groups().stream()
-                .filter(group -> setting.allowsWorkers && group.size() > 1)
-                .filter(group -> group.stream().allMatch(this::allowsWorkers))
-                .flatMap(List::stream)
-                .filter(subTopology -> subTopology.stores().isEmpty()
-                        && subTopology.nodes().stream().allMatch(this::runsOnWorker))
-                .mapToInt(subTopology -> tasks.partitions().getOrDefault(subTopology.id(), 0))
-                .sum();
-    }
-
-    private boolean allowsWorkers(SubTopology subTopology) {
-        OrderPlan order = tasks.order();
-        List<String> topics = subTopology.sources().stream()
-                .flatMap(source -> source.topics().stream())
-                .toList();
-        return topics.size() == 1
-                && !(order.isTimed(subTopology.id()) && order.isBehindHolders(subTopology.id()))
-                && (topology.isRepartition(topics.get(0))
-                        || !order.mergedTopics().contains(topics.get(0)));
-    }
-
-    private boolean runsOnWorker(TopologyNode node) {
-        return switch (node) {
-            case SourceNode source ->
-                source.watermarks() == null && source.topics().stream().noneMatch(topology::isRepartition);
-            case ProcessorNode processor ->
-                processor.stores().isEmpty()
-                        && STATELESS.contains(processor.operator().kind());
-            case SinkNode sink -> topology.isRepartition(sink.topic());
-        };
-    }
-
     /** Returns true if some of the threads that the user has asked for get no work. */
     public boolean hasIdleThreads() {
         return tasks.taskCount() > 0 && working() < setting.count;
@@ -113,8 +59,7 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
             return count;
         }
         if (exchange == ExchangeMode.LOCAL && !sharesPartitions() && widestStage() > 1) {
-            return count + " With exchange=local, connected stages share one thread"
-                    + (tasksOfWorkers() > 0 ? ", except for their stateless first stage." : ".");
+            return count + " With exchange=local, connected stages share one thread.";
         }
         return hasIdleThreads() ? count + " More threads need more partitions. " + remedy() : count;
     }

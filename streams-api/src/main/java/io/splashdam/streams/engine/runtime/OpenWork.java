@@ -3,12 +3,12 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 
 /**
- * Finishes the work that a {@link TaskEngine} has passed to workers or to asynchronous calls.
+ * Finishes the work that a {@link TaskEngine} has postponed, or has passed to asynchronous calls.
  *
  * <p>Owned by the thread of the engine.
  */
 final class OpenWork {
-    /** How long the results of workers and calls are processed before the engine closes. */
+    /** How long postponed steps and the results of calls are processed before the engine closes. */
     private static final long MAX_FINISH_MS = 5_000;
 
     private final TaskRegistry registry;
@@ -22,13 +22,13 @@ final class OpenWork {
     }
 
     /**
-     * Stops the workers, and processes what they have computed, and waits for open calls, so that no function is called again for these records.
+     * Stops the input, runs the postponed steps, and waits for open calls, so that no function is called again for these records.
      * If the downstream functions have become too slow for that, the rest is left to the next run, as after a crash.
      *
      * @throws ProcessingFailure if the user's code throws an exception
      */
-    void finishWorkers() {
-        registry.stopWorkers();
+    void finish() {
+        registry.stopInput();
         long endMs = registry.timeSlice().nowMs() + MAX_FINISH_MS;
         while (taskExecutor.hasNext() && registry.timeSlice().nowMs() < endMs) {
             taskExecutor.processTimeSlice();

@@ -11,7 +11,6 @@ import java.util.function.IntPredicate;
  *
  * @param isAssigned selects the partitions that this thread processes; must select all if records are exchanged in memory
  *     between sub-topologies
- * @param workers the maximum number of worker threads; see {@link TaskEngine#startWorkers}
  * @param outdated implements {@link #isOutdated}
  */
 public record StandaloneTasks(
@@ -19,13 +18,11 @@ public record StandaloneTasks(
         RecordSource source,
         List<SubTopology> group,
         IntPredicate isAssigned,
-        int workers,
         BooleanSupplier outdated)
         implements ThreadTasks {
     @Override
     public void start() {
         engine.start(group, isAssigned).forEach(source::assign);
-        engine.startWorkers(workers);
     }
 
     @Override

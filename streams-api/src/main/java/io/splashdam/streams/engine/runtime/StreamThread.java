@@ -7,7 +7,6 @@ import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.InputOffsets;
 import io.splashdam.streams.engine.input.InputMemory;
 import io.splashdam.streams.engine.input.WorkLimit;
-import io.splashdam.streams.engine.input.WorkerPool;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.metrics.AppMetrics;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
@@ -196,7 +195,7 @@ public final class StreamThread {
             engine.punctuate(clock.millis());
             tasks.start();
             loop();
-            engine.finishWorkers();
+            engine.finishOpenWork();
             engine.commitIfNeeded();
             if (!isClosing) {
                 log.info("{}: the inputs of the tasks have changed; they are created again", thread.getName());
@@ -467,10 +466,8 @@ public final class StreamThread {
         LockSupport.unpark(thread);
     }
 
-    /** Returns true if the thread has ended within the timeout. The thread and its workers get false at once. */
+    /** Returns true if the thread has ended within the timeout. The thread itself gets false at once. */
     public boolean awaitEnd(long timeoutMs) throws InterruptedException {
-        return !thread.equals(Thread.currentThread())
-                && !WorkerPool.isCallerWorkerOf(thread)
-                && ended.await(timeoutMs, TimeUnit.MILLISECONDS);
+        return !thread.equals(Thread.currentThread()) && ended.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 }

@@ -146,22 +146,9 @@ public final class TaskEngine implements AutoCloseable {
         return start;
     }
 
-    /**
-     * Lets up to {@code count} more threads run the stateless tasks before a repartitioning in memory
-     * (docs/internals/design/exchange.md). Must be called directly after {@link #start}.
-     */
-    public void startWorkers(int count) {
-        taskExecutor.startWorkers(count);
-    }
-
-    /** Waits until the workers have ended. Only the records that they have computed can then be processed. */
-    public void stopWorkers() {
-        registry.stopWorkers();
-    }
-
-    /** See {@link OpenWork#finishWorkers}. */
-    void finishWorkers() {
-        openWork.finishWorkers();
+    /** See {@link OpenWork#finish}. */
+    void finishOpenWork() {
+        openWork.finish();
     }
 
     /** Starts without tasks. Tasks are later {@linkplain #add added} and {@linkplain #remove removed}. */
@@ -312,7 +299,7 @@ public final class TaskEngine implements AutoCloseable {
     public void processQueued() {
         while (hasQueued()) {
             if (processTimeSlice() == 0 && hasQueued()) {
-                // The records wait for asynchronous calls or for a worker.
+                // The records wait for asynchronous calls.
                 registry.timeSlice()
                         .await(registry.timeSlice().nowMs() + Math.min(asyncDueInMs(), TimeSlice.DURATION_MS));
                 forwardAsyncResults();
@@ -334,7 +321,7 @@ public final class TaskEngine implements AutoCloseable {
      * Connects the engine to its thread. Must be called before the first task is created.
      *
      * @param source reports whether a partition has been read to its end, and is woken up when there are results of
-     *     asynchronous calls or workers
+     *     asynchronous calls
      * @param cacheLimit limits the changes that caches hold until a commit
      * @param background runs the requests of {@code WriterProgress} and {@link Replays}
      */

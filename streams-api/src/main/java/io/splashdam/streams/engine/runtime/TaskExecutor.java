@@ -90,14 +90,6 @@ final class TaskExecutor {
         dispatcher.arrange(registry.connected(ordered), registry::setClock);
     }
 
-    /** See {@link TaskEngine#startWorkers}. */
-    void startWorkers(int count) {
-        // Other handlers may write dead letters.
-        if (count > 0 && config.handlers().failsAlways() && !config.skips().arePossible()) {
-            dispatcher.startWorkers(count);
-        }
-    }
-
     /** See {@link TaskEngine#attach}. */
     void attach(RecordSource source, WorkLimit cacheLimit, Executor background) {
         timeSlice.attach(cacheLimit, source::wakeup);

@@ -369,13 +369,13 @@ final class TaskRegistry {
         return metrics;
     }
 
-    void stopWorkers() {
-        dispatcher.stopWorkers(taskPlan.order());
+    void stopInput() {
+        dispatcher.stopInput();
     }
 
     /** Closes all tasks, even if closing one of them fails. Throws the first exception. */
     void close() {
-        stopWorkers();
+        stopInput();
         queues.keySet().forEach(context.lags()::remove);
         RuntimeException failure = null;
         for (Task task : tasks.values()) {

@@ -273,7 +273,6 @@ public final class AppSettings {
                 new ThreadPlan.Setting(
                         threads(),
                         logClient.hasGroups(),
-                        threads() > 1 && handlers().failsAlways(),
                         isOn("tasks.follow.threads") && exchange().isEmpty()));
     }
 

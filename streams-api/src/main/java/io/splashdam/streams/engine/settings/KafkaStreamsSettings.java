@@ -102,8 +102,7 @@ final class KafkaStreamsSettings extends SettingTable {
                 .means("Allows queries with the level `READ_COMMITTED`.");
         define("num.stream.threads", Type.INT, 1)
                 .means(
-                        "The [threads](../operating/scaling.md#threads) that run tasks. Tasks that `exchange=local` connects commit on one thread, and"
-                                + " the other threads run their first, stateless operators.");
+                        "The [threads](../operating/scaling.md#threads) that run tasks. Tasks that `exchange=local` connects run on one thread.");
         define(
                         "processing.guarantee",
                         Type.STRING,

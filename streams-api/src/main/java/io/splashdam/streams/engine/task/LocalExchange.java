@@ -17,23 +17,15 @@ final class LocalExchange implements SinkTarget {
     private final ObjectSizes sizes = new ObjectSizes();
     private int sampleBytes;
 
-    /** Null if the task runs on the thread that owns the partitions. */
-    private @Nullable ExchangeResults results;
-
     LocalExchange(List<LocalPartition> partitions, TaskMeter writer) {
         this.writer = writer;
         this.partitions = partitions.toArray(LocalPartition[]::new);
     }
 
-    /** Collects the next records instead of adding them to their partitions. */
-    void collectInto(ExchangeResults collected) {
-        results = collected;
-    }
-
     /** Returns the only partition if its task processes the next record at once. Otherwise null. */
     @Nullable
     LocalPartition calledPartition() {
-        return partitions.length == 1 && results == null && partitions[0].isCalled() ? partitions[0] : null;
+        return partitions.length == 1 && partitions[0].isCalled() ? partitions[0] : null;
     }
 
     /** Lets the task of the partition process a record. The time counts for its operators alone. */
@@ -60,9 +52,7 @@ final class LocalExchange implements SinkTarget {
     @Override
     public void append(int partition, Row serialized) {
         LocalPartition target = partitions[partition];
-        if (results != null) {
-            results.add(target, serialized, keptBytes(serialized.value()));
-        } else if (target.isCalled()) {
+        if (target.isCalled()) {
             call(target, serialized, serialized.key(), serialized.value());
         } else {
             target.add(serialized, keptBytes(serialized.value()));

@@ -90,12 +90,6 @@ public final class LocalPartition {
         onAdded(origin == null ? null : origin.read(), origin == null ? 0 : origin.readOffset());
     }
 
-    void add(RecordBatch from, int row, TopicPartition readFrom, long readOffset) {
-
-        pending.add(from, row);
-        onAdded(readFrom, readOffset);
-    }
-
     // References are written only if they change, because the garbage collector has to track each write.
     @SuppressWarnings("ReferenceEquality")
     private void onAdded(@Nullable TopicPartition readFrom, long readOffset) {

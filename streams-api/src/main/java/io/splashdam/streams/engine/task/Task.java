@@ -1,7 +1,5 @@
 package io.splashdam.streams.engine.task;
 
-import io.splashdam.state.StoreShape;
-import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Operator;
@@ -318,29 +316,6 @@ public final class Task implements TimedTask, AutoCloseable {
      */
     public boolean closeOldWindows(String node) {
         return operators.closeOldWindows(node);
-    }
-
-    /**
-     * Returns true if the task has no state, and writes only to in-memory partitions. It may then process its records on
-     * another thread than the one that commits, if its exception handlers write nothing.
-     */
-    public boolean isStateless() {
-        return stores == null && !usesWatermarks() && operators.areStateless();
-    }
-
-    /** Returns true if stream time closes windows, removes entries or causes punctuations in this task. */
-    public boolean dependsOnStreamTime() {
-        return punctuations.hasAnyByStreamTime()
-                || (stores != null && stores.all().stream().anyMatch(Task::hasRetention));
-    }
-
-    private static boolean hasRetention(RawStore store) {
-        return store.spec().shape().kind() != StoreShape.Kind.KEY_VALUE || store.expiry() != null;
-    }
-
-    /** Makes the task add the next records for in-memory partitions to {@code results} instead. Called by the worker that processes them. */
-    public void collectInto(ExchangeResults results) {
-        operators.collectInto(results);
     }
 
     @Override

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Calls the operators of a {@link Task} between records. Records do not pass this class, because each operator forwards
@@ -37,7 +36,7 @@ final class TaskOperators {
         this.clock = clock;
     }
 
-    /** Calls an operator between records. Those without state have nothing to do then, and may be running on a worker. */
+    /** Calls an operator between records. Those without state have nothing to do then. */
     boolean call(String node, Predicate<Operator> method) {
         Operator operator = operators.get(node);
         if (operator == null || operator instanceof StatelessOperator || operator instanceof TopicSink) {
@@ -97,27 +96,6 @@ final class TaskOperators {
 
     Stream<ReplayTarget> replayTargets() {
         return operators.values().stream().map(Operator::replayTarget).filter(Objects::nonNull);
-    }
-
-    /** Returns true if each operator is stateless, or writes to in-memory partitions. */
-    boolean areStateless() {
-        return operators.values().stream()
-                .allMatch(operator -> operator instanceof StatelessOperator || exchangeOf(operator) != null);
-    }
-
-    /** Implements {@link Task#collectInto}. */
-    void collectInto(ExchangeResults results) {
-        meter.moveToCurrentThread();
-        for (Operator operator : operators.values()) {
-            LocalExchange exchange = exchangeOf(operator);
-            if (exchange != null) {
-                exchange.collectInto(results);
-            }
-        }
-    }
-
-    private static @Nullable LocalExchange exchangeOf(Operator operator) {
-        return operator instanceof TopicSink sink ? sink.exchange() : null;
     }
 
     void close() {

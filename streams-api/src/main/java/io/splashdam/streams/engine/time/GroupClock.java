@@ -307,11 +307,6 @@ public final class GroupClock {
         return hasForwarded;
     }
 
-    /** Returns true if only inputs hold time, so that stateless tasks need no clock. */
-    public boolean awaitsOnlyInputs() {
-        return awaitsOnlyInputs;
-    }
-
     /** Returns true if later tasks need a commit to learn the time of these. */
     public boolean hasUncommitted(long nowMs) {
         if (inputs.isEmpty() || !knowsTimes()) {

@@ -112,7 +112,6 @@ class CrashTest {
         try {
             Map<TopicPartition, Long> offsets =
                     new HashMap<>(engine.start(taskPlan.groups().get(0)));
-            engine.startWorkers(random.nextInt(3));
             SourceBatch batch = new SourceBatch();
             while (advance(log, engine, offsets, batch, random)) {
                 while (random.nextInt(5) < 3) {
@@ -138,8 +137,6 @@ class CrashTest {
             return true;
         } catch (Crash e) {
             return false;
-        } finally {
-            engine.stopWorkers();
         }
     }
 

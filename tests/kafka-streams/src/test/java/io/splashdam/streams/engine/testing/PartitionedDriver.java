@@ -88,7 +88,6 @@ public final class PartitionedDriver implements AutoCloseable {
             engines.add(engine);
             engine.punctuate(0);
             engine.start(group).keySet().forEach(partition -> readers.put(partition, engine));
-            engine.startWorkers(chance.nextInt(3));
         }
     }
 

@@ -5,12 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.streams.KafkaStreams.State;
 import io.splashdam.streams.embedded.Embedded;
-import io.splashdam.streams.engine.app.Lifecycle;
-import io.splashdam.streams.engine.commit.InputOffsets;
 import io.splashdam.streams.engine.serde.ConfiguredSerde;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
@@ -19,7 +16,6 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
-import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -39,7 +35,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.awaitility.core.ConditionFactory;
@@ -48,8 +43,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stateless tasks before a repartitioning in memory run on the threads that have no tasks of their own. */
-class WorkerThreadsIT {
+/** Runs a stateless stage and a repartitioning with three threads. Unless an exchange is set, they get the packed one. */
+class RepartitioningThreadsIT {
     private static final int PARTITIONS = 3;
 
     @TempDir
@@ -65,9 +60,8 @@ class WorkerThreadsIT {
     }
 
     @AfterEach
-    void noWorkerIsLeft() {
+    void closeBroker() {
         splashdam.close();
-        assertThat(threads).noneMatch(thread -> thread.getName().contains("Worker") && thread.isAlive());
     }
 
     @Test
@@ -94,11 +88,12 @@ class WorkerThreadsIT {
         assertThat(violations).hasValue(0);
         assertThat(threads)
                 .extracting(Thread::getName)
-                .isSubsetOf("workers-StreamThread-1-Worker-1", "workers-StreamThread-1-Worker-2");
+                .containsExactlyInAnyOrder(
+                        "counter-StreamThread-1", "counter-StreamThread-2", "counter-StreamThread-3");
     }
 
     @Test
-    void resultsOfOneBatchMayExceedTheBufferOfAWorker() {
+    void oneRecordMayHaveManyResults() {
         write(2);
         try (KafkaStreams app = start(value -> Collections.nCopies(100_000, value), (key, value) -> {}, config())) {
             awaitCounts(200_000);
@@ -127,7 +122,7 @@ class WorkerThreadsIT {
     }
 
     @Test
-    void closingCommitsEveryRecordThatAWorkerHasSeen() {
+    void closingCommitsEveryRecordThatALocalExchangeHasSeen() {
         write(30_000);
         AtomicInteger seen = new AtomicInteger();
         CompletableFuture<Boolean> isFirstSeen = new CompletableFuture<>();
@@ -136,80 +131,13 @@ class WorkerThreadsIT {
             isFirstSeen.complete(true);
             return List.of(value);
         };
-        try (KafkaStreams app = start(mapper, (key, value) -> {}, config())) {
+        try (KafkaStreams app = start(mapper, (key, value) -> {}, config().with("exchange", "local"))) {
             isFirstSeen.join();
             assertThat(app.failure()).isNull();
         }
 
         assertThat(committedInputs()).isEqualTo(seen.get());
         assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(seen.get());
-    }
-
-    @Test
-    void closingDoesNotMakeTheRecordsOfASlowerPartitionLate() throws InterruptedException {
-        splashdam.client().deleteTopic("numbers");
-        splashdam.client().createTopicIfAbsent("numbers", PARTITIONS + 1, Map.of());
-        write(1_000);
-        BatchBuilder later = new BatchBuilder();
-        later.begin(ByteBuffer.allocate(1024));
-        later.append(1_000_000L, null, "later".getBytes(StandardCharsets.UTF_8));
-        Broker.of(splashdam).client().append("numbers", PARTITIONS, later.build());
-        Set<String> seen = ConcurrentHashMap.newKeySet();
-        CompletableFuture<Boolean> isClosing = new CompletableFuture<>();
-        AtomicInteger aggregated = new AtomicInteger();
-        StreamsBuilder builder = new StreamsBuilder();
-        builder.stream("numbers", Consumed.with(Serdes.String(), Serdes.String()))
-                .filter((key, value) -> {
-                    seen.add(value);
-                    return !value.equals("0 0") || isClosing.join();
-                })
-                .groupBy((key, value) -> "key", Grouped.with(Serdes.String(), Serdes.String()))
-                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofSeconds(1)))
-                .aggregate(
-                        () -> 0,
-                        (key, value, last) -> aggregated.incrementAndGet(),
-                        Materialized.with(Serdes.String(), Serdes.Integer()));
-
-        try (var app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
-            app.start();
-            soon().until(() -> seen.containsAll(Set.of("0 0", "later")));
-            app.close(Duration.ZERO);
-            isClosing.complete(true);
-            app.awaitTermination();
-        }
-        try (var app = new KafkaStreams(builder.build(), config(), Embedded.on(splashdam))) {
-            app.start();
-            soon().until(() -> committedInputs() == PARTITIONS * 1_000 + 1);
-        }
-
-        assertThat(aggregated).hasValue(PARTITIONS * 1_000 + 1);
-    }
-
-    @Test
-    void resultsThatArePendingAtCloseMayExceedOneTransaction() {
-        useSmallTransactions();
-        write(10_000);
-        AtomicInteger seen = new AtomicInteger();
-        CompletableFuture<Boolean> isClosing = new CompletableFuture<>();
-        Function<String, List<String>> mapper = value -> {
-            seen.incrementAndGet();
-            isClosing.join();
-            return Collections.nCopies(4, value);
-        };
-        KafkaStreams app = start(mapper, (key, value) -> {}, config().with("statestore.cache.max.bytes", 0));
-        try (app) {
-            soon().until(() -> seen.get() > 0);
-            InputOffsets read =
-                    app.unwrap(Lifecycle.class).started().threads().get(0).inputOffsets();
-            soon().until(() -> IntStream.range(0, PARTITIONS)
-                    .allMatch(partition -> read.lastRead(new TopicPartition("numbers", partition)) == 9_999));
-            app.close(Duration.ZERO);
-            isClosing.complete(true);
-            soon().until(() -> app.state().hasCompletedShutdown());
-        }
-
-        assertThat(app.failure()).isNull();
-        assertThat(counts().values().stream().mapToLong(Long::longValue).sum()).isEqualTo(4L * seen.get());
     }
 
     @Test
@@ -249,7 +177,9 @@ class WorkerThreadsIT {
                 .mapValues(value -> value.repeat(30))
                 .to("counted", Produced.with(Serdes.String(), Serdes.String()));
         try (var app = new KafkaStreams(
-                builder.build(), config().with("statestore.cache.max.bytes", 0), Embedded.on(splashdam))) {
+                builder.build(),
+                config().with("exchange", "local").with("statestore.cache.max.bytes", 0),
+                Embedded.on(splashdam))) {
             app.start();
             soon().until(() -> app.failure() != null || committedInputs() == inputs);
             assertThat(app.failure()).isNull();
@@ -257,7 +187,7 @@ class WorkerThreadsIT {
     }
 
     @Test
-    void functionOnAWorkerMayQueryAStore() {
+    void functionMayQueryAStore() {
         AtomicReference<KafkaStreams> started = new AtomicReference<>();
         Function<String, List<String>> querying = value -> {
             Long none = started.get().<String, Long>store("counts").get("no such key");
@@ -272,7 +202,7 @@ class WorkerThreadsIT {
     }
 
     @Test
-    void functionOnAWorkerDoesNotWaitForItselfWhenItClosesTheApplication() {
+    void functionDoesNotWaitForItselfWhenItClosesTheApplication() {
         CompletableFuture<KafkaStreams> started = new CompletableFuture<>();
         CompletableFuture<Boolean> hasEnded = new CompletableFuture<>();
         Function<String, List<String>> closing = value -> {
@@ -288,7 +218,7 @@ class WorkerThreadsIT {
     }
 
     @Test
-    void instanceOfADefaultSerdeIsNotSharedBetweenAWorkerAndTheStreamThread() {
+    void instanceOfADefaultSerdeIsNotSharedBetweenStages() {
         AtomicInteger shared = new AtomicInteger();
         Serde<String> serde = new ConfiguredSerde<>(() -> {
             AtomicBoolean hasWritten = new AtomicBoolean();
@@ -320,16 +250,13 @@ class WorkerThreadsIT {
     }
 
     @Test
-    void tasksStayOnTheStreamThreadIfAHandlerMayWriteDeadLetters() {
+    void localExchangeKeepsAllTasksOnOneThread() {
         write(1);
-        try (KafkaStreams app = start(
-                List::of,
-                (key, value) -> {},
-                config().with("exchange", "local").with("deserialization.exception.handler", "continue"))) {
+        try (KafkaStreams app = start(List::of, (key, value) -> {}, config().with("exchange", "local"))) {
             awaitCounts(1);
             assertThat(app.failure()).isNull();
         }
-        assertThat(threads).extracting(Thread::getName).containsExactly("workers-StreamThread-1");
+        assertThat(threads).extracting(Thread::getName).containsExactly("counter-StreamThread-1");
     }
 
     private void useSmallTransactions() {
@@ -339,13 +266,13 @@ class WorkerThreadsIT {
     }
 
     private long committedInputs() {
-        return Broker.of(splashdam).client().groupOffsets().committed("workers").join().values().stream()
+        return Broker.of(splashdam).client().groupOffsets().committed("counter").join().values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
     }
 
     private StreamsConfig config() {
-        return StreamsConfig.of("workers")
+        return StreamsConfig.of("counter")
                 .with("state.dir", temp)
                 .with("default.dsl.store", "in_memory")
                 .with("num.stream.threads", 3);
