@@ -163,7 +163,6 @@
     <!-- splashdam-junit is compiled and tested with JUnit 5. tests/frameworks/spring-junit runs it with 6. -->
     <junit5.version>5.14.5</junit5.version>
     <assertj.version>3.27.7</assertj.version>
-    <asm.version>9.11.1</asm.version>
     <awaitility.version>4.4.1</awaitility.version>
     <jimfs.version>1.3.2</jimfs.version>
     <snakeyaml.version>2.7</snakeyaml.version>
@@ -365,7 +364,6 @@
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
-      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>${jimfs.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><version>${archunit.version}</version></dependency>
