@@ -77,6 +77,7 @@
       io/splashdam/streams/embedded/*,
       io/splashdam/streams/errors/*,
       io/splashdam/streams/kstream/*,
+      io/splashdam/streams/pattern/*,
       io/splashdam/streams/query/*,
       io/splashdam/streams/processor/*,
       io/splashdam/streams/processor/api/*,

@@ -42,6 +42,7 @@ public final class RawStore {
     private final StoreSpec spec;
     private final int index;
     private final StateBackend backend;
+    private final CacheSize size;
     private final CacheLimit limit;
     private final StoreCache cache;
     private final StoreSegments storeSegments;
@@ -53,6 +54,7 @@ public final class RawStore {
     private final @Nullable VersionChanges versionChanges;
     private final @Nullable ExternalStore external;
     private volatile boolean isOpen = true;
+    private @Nullable CacheLimit derivedLimit;
     private @Nullable Expiry expiry;
     private @Nullable InputPosition inputPosition;
     private final Map<Integer, byte[]> deletionHeaders = new HashMap<>();
@@ -65,6 +67,7 @@ public final class RawStore {
         this.spec = spec;
         this.index = index;
         this.backend = backend;
+        this.size = size;
         this.limit = new CacheLimit(size, spec.type() == StoreType.BuiltIn.PERSISTENT);
         this.storeSegments = new StoreSegments(this);
         this.objects =
@@ -103,6 +106,9 @@ public final class RawStore {
             isOpen = false;
         }
         limit.close();
+        if (derivedLimit != null) {
+            derivedLimit.close();
+        }
     }
 
     /** Returns the lock that queries hold. It keeps them from seeing a change in progress. */
@@ -129,6 +135,14 @@ public final class RawStore {
     /** Returns the part of the cache that changes may fill. It depends on the settings only, so results may depend on it. */
     public long maxUncommittedBytes() {
         return limit.uncommittedBytes();
+    }
+
+    /** Returns the limit for a cache of objects that an operator builds from the entries. It begins as large as the store's own, and is closed with it. */
+    public CacheLimit limitOfDerivedCache() {
+        if (derivedLimit == null) {
+            derivedLimit = new CacheLimit(size, true);
+        }
+        return derivedLimit;
     }
 
     /** Returns the time by which the entries expire. */

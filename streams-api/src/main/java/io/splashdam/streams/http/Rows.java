@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.splashdam.broker.console.Page;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.StorePage;
+import io.splashdam.streams.engine.pattern.KeptEvent;
+import io.splashdam.streams.engine.pattern.MatchState;
 import io.splashdam.streams.engine.query.AskedStore;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.timer.KeyTimers;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -116,10 +119,33 @@ record Rows(List<Map<String, Object>> rows, @Nullable String next) {
         byte[] value = entry.value();
         row.put(
                 "value",
-                records != null && store.value().deserialize(value, 0, value.length) instanceof KeyTimers timers
-                        ? json(timers, records, into)
-                        : json(store.value(), value, prefixBytes, into));
+                records == null
+                        ? json(store.value(), value, prefixBytes, into)
+                        : jsonWithRecords(store.value().deserialize(value, 0, value.length), records, into));
         return row;
+    }
+
+    private static Object jsonWithRecords(Object value, Codec<?> records, Collected into) {
+        return value instanceof MatchState state ? json(state, records, into) : json((KeyTimers) value, records, into);
+    }
+
+    private static Object json(MatchState state, Codec<?> records, Collected into) {
+        List<Map<String, Object>> events = new ArrayList<>();
+        for (KeptEvent event : state.recent()) {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("time", Instant.ofEpochMilli(event.timestampMs()).toString());
+            fields.put("record", json(records, event.value(), 0, into));
+            events.add(fields);
+        }
+        Map<String, Object> all = new LinkedHashMap<>(Map.of("partialMatches", state.partialMatches()));
+        if (!state.awaitedStep().isEmpty()) {
+            all.put("waitingFor", state.awaitedStep());
+        }
+        if (state.earlierEvents() > 0) {
+            all.put("earlierEvents", state.earlierEvents());
+        }
+        all.put("events", events);
+        return all;
     }
 
     private static Object json(KeyTimers timers, Codec<?> records, Collected into) {

@@ -1,7 +1,10 @@
 package io.splashdam.streams.kstream;
 
+import io.splashdam.streams.pattern.Match;
+import io.splashdam.streams.pattern.Pattern;
 import java.time.Duration;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * Represents a stream whose records are grouped by key, to be aggregated into a table. Records without a key or a
@@ -211,5 +214,45 @@ public interface KGroupedStream<K, V> {
     /** Like {@link #silentFor(Duration)}, with a name or a grace period. */
     default KStream<K, V> silentFor(Duration duration, Timed timed) {
         throw AdditionalOperators.notImplemented(this, "silentFor");
+    }
+
+    /**
+     * Searches the records of each key for a pattern, and forwards a result for each match. The result has the time at which the match became
+     * certain, which is usually that of its last event. Records are sorted, and time advances, as in {@link #process(Class, Class, BiConsumer,
+     * BiConsumer)}. Partial matches are committed with the results. Kafka Streams does not have this method.
+     *
+     * <pre>{@code
+     * attempts.groupByKey().match(
+     *         Pattern.<Attempt>begin("failed", attempt -> !attempt.ok()).times(3)
+     *                 .followedBy("passed", Attempt::ok)
+     *                 .within(Duration.ofMinutes(10)),
+     *         match -> new Alert(match.one("passed").cents()))
+     * }</pre>
+     */
+    default <R> KStream<K, R> match(Pattern<V> pattern, Function<Match<V>, ? extends R> result) {
+        return match(pattern, result, Timed.DEFAULT);
+    }
+
+    /** Like {@link #match(Pattern, Function)}, with a name or a grace period. */
+    default <R> KStream<K, R> match(Pattern<V> pattern, Function<Match<V>, ? extends R> result, Timed timed) {
+        throw AdditionalOperators.notImplemented(this, "match");
+    }
+
+    /**
+     * Like {@link #match(Pattern, Function)}, but offers the matches themselves, and the incomplete ones as a second stream.
+     *
+     * <pre>{@code
+     * var parcels = scans.groupByKey().match(sentAndDelivered);
+     * parcels.complete().mapValues((parcel, match) -> new Delivery(parcel, match.end())).to("deliveries");
+     * parcels.incomplete().mapValues(match -> match.last()).to("stuck");
+     * }</pre>
+     */
+    default MatchedKStream<K, V> match(Pattern<V> pattern) {
+        return match(pattern, Timed.DEFAULT);
+    }
+
+    /** Like {@link #match(Pattern)}, with a name or a grace period. */
+    default MatchedKStream<K, V> match(Pattern<V> pattern, Timed timed) {
+        throw AdditionalOperators.notImplemented(this, "match");
     }
 }

@@ -4,6 +4,7 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.dsl.TaggedCodec;
+import io.splashdam.streams.engine.pattern.MatchState;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.order.Upstream;
@@ -299,6 +300,7 @@ record DeclaredState(List<Store> stores, List<String> repartitions) {
             fields.put(StoreDefinition.VALUE_FORMAT, Objects.toString(Codecs.format(values), ""));
         }
         fields.put(StoreDefinition.WINDOWS, serdes.windows());
+        fields.put(StoreDefinition.PATTERN, values instanceof MatchState.StoreSerde matches ? matches.pattern() : "");
         long sizeMs = serdes.windowSize().ms();
         fields.put(StoreDefinition.WINDOW_SIZE, sizeMs == 0 ? "" : String.valueOf(sizeMs));
         fields.put(StoreDefinition.GRACE, serdes.windows().isEmpty() ? "" : String.valueOf(serdes.graceMs()));

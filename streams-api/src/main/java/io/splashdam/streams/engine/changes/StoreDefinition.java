@@ -23,6 +23,9 @@ public record StoreDefinition(Map<String, String> fields) {
     /** The windows of the DSL, in words. */
     public static final String WINDOWS = "windows";
 
+    /** The steps and the duration of the pattern for which a store keeps events. */
+    static final String PATTERN = "pattern";
+
     /** The size of the windows of a window store. */
     public static final String WINDOW_SIZE = "window.size.ms";
 
@@ -161,7 +164,7 @@ public record StoreDefinition(Map<String, String> fields) {
 
     /** Returns a value that is equal for two stores that only their names and places distinguish. */
     List<String> signature() {
-        return Stream.of(KIND, WINDOWS, WINDOW_SIZE, GRACE, KEYS, VALUES, METHOD, INPUTS)
+        return Stream.of(KIND, WINDOWS, PATTERN, WINDOW_SIZE, GRACE, KEYS, VALUES, METHOD, INPUTS)
                 .map(this::get)
                 .toList();
     }
@@ -194,7 +197,7 @@ public record StoreDefinition(Map<String, String> fields) {
      */
     List<String> changesSince(
             StoreDefinition stored, boolean isGenerated, List<String> lostEntries, Collection<StoreDefinition> all) {
-        List<String> compared = new ArrayList<>(List.of(KIND, KEYS, VALUES, CHANGELOG, SUB_TOPOLOGY));
+        List<String> compared = new ArrayList<>(List.of(KIND, KEYS, VALUES, PATTERN, CHANGELOG, SUB_TOPOLOGY));
         compared.add(get(WINDOWS).isEmpty() || stored.get(WINDOWS).isEmpty() ? WINDOW_SIZE : WINDOWS);
         // A longer grace period opens closed windows again, whose entries may have expired.
         if (!get(GRACE).isEmpty()
@@ -232,12 +235,13 @@ public record StoreDefinition(Map<String, String> fields) {
 
     /** Returns sentences that say how the results are affected if the store continues with the data of {@code stored}. */
     Stream<String> effectsSince(StoreDefinition stored) {
-        return Stream.of(KEYS, TYPES, WINDOWS, GRACE, EMIT, WINDOW_RESULTS, TABLE_JOINS)
+        return Stream.of(KEYS, TYPES, WINDOWS, PATTERN, GRACE, EMIT, WINDOW_RESULTS, TABLE_JOINS)
                 .filter(field -> differs(field, stored))
                 .map(field -> switch (field) {
                     case KEYS -> "Another key serde finds the entries only if it writes the same bytes.";
                     case TYPES -> "Entries with a renamed or removed class are not found, or cannot be read.";
                     case WINDOWS -> "The results of earlier records are not calculated again for other windows.";
+                    case PATTERN -> "The new pattern sees only those earlier events that the previous one has kept.";
                     case GRACE -> "A longer grace period opens closed windows again, and expired ones start empty.";
                     case TABLE_JOINS -> "Rows keep the results of the previous join until they are updated.";
                     default ->

@@ -25,6 +25,7 @@ import io.splashdam.streams.kstream.KGroupedStream;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.KeyContext;
+import io.splashdam.streams.kstream.MatchedKStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Reducer;
@@ -35,11 +36,14 @@ import io.splashdam.streams.kstream.TimeWindowedKStream;
 import io.splashdam.streams.kstream.Timed;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windows;
+import io.splashdam.streams.pattern.Match;
+import io.splashdam.streams.pattern.Pattern;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -196,6 +200,17 @@ final class DslGroupedStream<K, V> implements KGroupedStream<K, V> {
     @Override
     public KStream<K, V> silentFor(Duration duration, Timed timed) {
         return new DslTimers<>(this, "silentFor", timed).silentFor(duration);
+    }
+
+    @Override
+    public <R> KStream<K, R> match(Pattern<V> pattern, Function<Match<V>, ? extends R> result, Timed timed) {
+        Objects.requireNonNull(result, "result cannot be null");
+        return new DslMatches<>(this, pattern, timed).results(result);
+    }
+
+    @Override
+    public MatchedKStream<K, V> match(Pattern<V> pattern, Timed timed) {
+        return new DslMatches<>(this, pattern, timed);
     }
 
     /** Returns the node before any repartitioning. */

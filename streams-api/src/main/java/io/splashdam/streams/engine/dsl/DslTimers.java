@@ -23,7 +23,9 @@ import io.splashdam.streams.kstream.KeyContext;
 import io.splashdam.streams.kstream.Timed;
 import io.splashdam.streams.kstream.internals.Arguments;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -83,9 +85,9 @@ final class DslTimers<K, V> {
     }
 
     KStream<K, V> silentFor(Duration duration) {
-        expectRecordsInOrder("silentFor");
+        Config config = inOrder("silentFor");
         var function = new Silence(durationMs(duration, "duration"));
-        add(input, new Config(name, graceMs, false, null), input.valueSerde(), context -> function);
+        add(input, config, input.valueSerde(), context -> function);
         return results(input.valueSerde());
     }
 
@@ -106,10 +108,16 @@ final class DslTimers<K, V> {
         return results(input.valueSerde());
     }
 
+    /** Returns the settings of an operator that needs its records in order, and that each record can refute. */
+    Config inOrder(String method) {
+        expectRecordsInOrder(method);
+        return new Config(name, graceMs, false, null);
+    }
+
     private void expectRecordsInOrder(String method) {
         if (passesAtOnce) {
             throw new IllegalArgumentException(
-                    method + " has results only when its timers fire; remove Timed.withRecordsAtOnce()");
+                    method + " needs its records in the order of time; remove Timed.withRecordsAtOnce()");
         }
     }
 
@@ -122,6 +130,16 @@ final class DslTimers<K, V> {
             Config config,
             @Nullable Serde<?> states,
             Function<OperatorContext, KeyFunction> function) {
+        add(grouped, config, states, Map.of(), function);
+    }
+
+    /** @param ownStores those that the function has beyond the stores of each operator with timers */
+    void add(
+            DslGroupedStream<K, V> grouped,
+            Config config,
+            @Nullable Serde<?> states,
+            Map<String, StoreSerdes> ownStores,
+            Function<OperatorContext, KeyFunction> function) {
         Serde<K> keys = grouped.keySerde();
         String parent = grouped.parent(name, keys);
         addStore(config.stateStore(), new StoreSerdes(keys, states));
@@ -129,8 +147,10 @@ final class DslTimers<K, V> {
         addStore(
                 config.queueStore(),
                 StoreSerdes.ofBuffer(keys, grouped.valueSerde()).withKeyLayout(TimerOperator.QUEUE_KEYS));
+        ownStores.forEach(this::addStore);
         OperatorFactory operator = context -> new TimerOperator(context, config, function.apply(context));
-        List<String> stores = List.of(config.stateStore(), config.timerStore(), config.queueStore());
+        List<String> stores = new ArrayList<>(List.of(config.stateStore(), config.timerStore(), config.queueStore()));
+        stores.addAll(ownStores.keySet());
         graph.add(new ProcessorNode(name, List.of(parent), operator.as(OperatorKind.TIMERS), stores));
         graph.needsTransactions = true;
     }

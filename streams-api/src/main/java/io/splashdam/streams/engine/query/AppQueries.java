@@ -8,6 +8,7 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.engine.app.AppThreads;
 import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pattern.MatchState;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
@@ -69,9 +70,11 @@ public final class AppQueries {
                 owner(name),
                 keyCodec(name),
                 valueCodec(name),
-                app.topology().storeSerdes(name).value() instanceof KeyTimers.StoreSerde timers
-                        ? valueCodec(timers.storeOfRecords())
-                        : null,
+                switch (app.topology().storeSerdes(name).value()) {
+                    case KeyTimers.StoreSerde timers -> valueCodec(timers.storeOfRecords());
+                    case MatchState.StoreSerde matches -> valueCodec(matches.storeOfRecords());
+                    case null, default -> null;
+                },
                 windowSize,
                 QuerySettings.defaultLevel(config.given()));
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * A store of a running application, whatever it keeps, with what is needed to read its bytes; {@link io.splashdam.state.store.StorePage} reads
  * them. Any thread.
  *
- * @param records reads the records that wait in a store of timers; null for other stores
+ * @param records reads the records that wait in a store of timers or of partial matches; null for other stores
  * @param windowSize of a store of windows; else 0
  * @param level of the queries that choose none
  */

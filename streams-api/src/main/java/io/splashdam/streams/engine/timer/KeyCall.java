@@ -54,6 +54,11 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
         return Objects.requireNonNull(row.key().get());
     }
 
+    /** Returns the key as the stores have it. The array must not be changed, and may be kept. */
+    public byte[] keyBytes() {
+        return keyBytes;
+    }
+
     @Override
     public Instant eventTime() {
         return Instant.ofEpochMilli(row.timestampMs());

@@ -1,0 +1,47 @@
+package io.splashdam.streams.engine.pattern;
+
+import io.splashdam.state.ByteSink;
+import io.splashdam.streams.engine.operator.StoredRow;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Holds an event as it is stored.
+ *
+ * <pre>
+ *   may begin:1  timestamp:8  length:4  value
+ * </pre>
+ *
+ * @param mayBegin false if the match that begins with this event is known to have been reported
+ */
+// Two events with equal values are not the same one.
+@SuppressWarnings("ArrayRecordComponent")
+public record KeptEvent(boolean mayBegin, long timestampMs, byte[] value) {
+    /** Reads the events up to the end of a buffer. */
+    static List<KeptEvent> readAll(ByteBuffer from) {
+        List<KeptEvent> events = new ArrayList<>();
+        while (from.hasRemaining()) {
+            events.add(
+                    new KeptEvent(from.get() != 0, from.getLong(), Objects.requireNonNull(StoredRow.readSized(from))));
+        }
+        return events;
+    }
+
+    static void writeAll(List<KeptEvent> events, ByteSink into) {
+        for (KeptEvent event : events) {
+            into.writeByte(event.mayBegin ? 1 : 0);
+            into.writeLong(event.timestampMs);
+            StoredRow.writeSized(event.value, into);
+        }
+    }
+
+    static long valueBytes(List<KeptEvent> events) {
+        long bytes = 0;
+        for (KeptEvent event : events) {
+            bytes += event.value.length;
+        }
+        return bytes;
+    }
+}

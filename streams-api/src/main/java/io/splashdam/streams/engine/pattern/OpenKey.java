@@ -1,0 +1,32 @@
+package io.splashdam.streams.engine.pattern;
+
+import io.splashdam.state.ObjectSizes;
+import io.splashdam.streams.engine.matcher.KeyMatcher;
+import java.nio.ByteBuffer;
+
+/** Holds the stored events of a key, and the matcher that has got them. Owned by the task's thread. */
+final class OpenKey {
+    /** The likely sizes on the heap, without the values of the events. */
+    private static final int KEY_BYTES = 600;
+
+    private static final int EVENT_BYTES = 200;
+
+    final ByteBuffer id;
+    final EventLog log;
+    KeyMatcher matcher;
+
+    /** What the cache has counted for this key, or 0 if it is not in the cache. */
+    long countedBytes;
+
+    OpenKey(ByteBuffer id, EventLog log, KeyMatcher matcher) {
+        this.id = id;
+        this.log = log;
+        this.matcher = matcher;
+    }
+
+    long heapBytes() {
+        return KEY_BYTES
+                + EVENT_BYTES * Math.max(log.size(), matcher.heldEvents())
+                + ObjectSizes.heapBytes((int) Math.min(Integer.MAX_VALUE, log.valueBytes()));
+    }
+}

@@ -1,0 +1,88 @@
+package io.splashdam.streams.pattern;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Describes a sequence of events of one key. Immutable.
+ *
+ * <pre>{@code
+ * Pattern.<Attempt>begin("failed", attempt -> !attempt.ok()).times(3)
+ *         .followedBy("passed", Attempt::ok)
+ *         .within(Duration.ofMinutes(10))
+ * }</pre>
+ *
+ * <p>The match that begins first is reported, and the search continues after its last event. An event therefore belongs to at most one match.
+ * Conditions must depend only on their arguments, because they may be called again for the same event.
+ */
+public final class Pattern<V> {
+    /** The default of {@link #withLimit}. */
+    public static final int DEFAULT_LIMIT = 100_000;
+
+    private final List<PatternStep<V>> steps;
+    private final Duration within;
+    private final boolean isOverlapping;
+    private final int limit;
+
+    Pattern(List<PatternStep<V>> steps, Duration within, boolean isOverlapping, int limit) {
+        this.steps = steps;
+        this.within = within;
+        this.isOverlapping = isOverlapping;
+        this.limit = limit;
+    }
+
+    /** Begins a pattern with its first step. {@link PatternBuilder#within} completes it. */
+    public static <V> PatternBuilder<V> begin(String name, Predicate<? super V> condition) {
+        return new PatternBuilder<V>(List.of()).followedBy(name, condition);
+    }
+
+    /** Lets each event begin a match of its own, even if it belongs to another match. Each is reported as soon as it is complete. */
+    public Pattern<V> overlapping() {
+        return new Pattern<>(steps, within, true, limit);
+    }
+
+    /**
+     * Sets how many events the partial matches of one key may hold. An event that they share counts once, unless a condition of the pattern sees
+     * earlier events. A record that would exceed the limit fails like one for which a function throws an exception.
+     *
+     * @throws IllegalArgumentException if the limit is not positive
+     */
+    public Pattern<V> withLimit(int events) {
+        if (events < 1) {
+            throw new IllegalArgumentException("The limit of a pattern is " + events + "; use 1 or more");
+        }
+        return new Pattern<>(steps, within, isOverlapping, events);
+    }
+
+    /** Returns the steps in their order. */
+    public List<PatternStep<V>> steps() {
+        return steps;
+    }
+
+    /** Returns the longest time from the first event of a match to its last one. */
+    public Duration duration() {
+        return within;
+    }
+
+    /** Returns true after {@link #overlapping}. */
+    public boolean isOverlapping() {
+        return isOverlapping;
+    }
+
+    /** Returns the limit; see {@link #withLimit}. */
+    public int limit() {
+        return limit;
+    }
+
+    /** Returns a text such as {@code failed{3} followedBy passed within PT10M}. It is stored with the state, so that an edit is noticed. */
+    @Override
+    public String toString() {
+        String further = steps.stream()
+                .skip(1)
+                .map(step -> " " + step.succession().method() + " " + step)
+                .collect(Collectors.joining());
+        return steps.getFirst() + further + " within " + within + (isOverlapping ? " overlapping" : "");
+    }
+}
