@@ -16,7 +16,6 @@ import io.splashdam.streams.engine.timer.KeyTimers.Timer;
 import io.splashdam.streams.engine.timer.TimerOperator;
 import io.splashdam.streams.engine.topology.KeyLayout;
 import io.splashdam.streams.pattern.Pattern;
-import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -128,7 +127,7 @@ public final class MatchFunction implements KeyFunction {
 
     private OpenKey open(KeyCall call) {
         byte[] bytes = call.keyBytes();
-        ByteBuffer id = ByteBuffer.wrap(bytes);
+        OpenKey.Id id = new OpenKey.Id(bytes);
         if (cache.get(id) instanceof OpenKey cached) {
             return cached;
         }

@@ -1,8 +1,9 @@
 package io.splashdam.streams.engine.pattern;
 
 import io.splashdam.state.ObjectSizes;
+import io.splashdam.state.cache.KeyBytes;
 import io.splashdam.streams.engine.matcher.KeyMatcher;
-import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** Holds the stored events of a key, and the matcher that has got them. Owned by the task's thread. */
 final class OpenKey {
@@ -11,14 +12,28 @@ final class OpenKey {
 
     private static final int EVENT_BYTES = 200;
 
-    final ByteBuffer id;
+    final Id id;
     final EventLog log;
     KeyMatcher matcher;
 
     /** What the cache has counted for this key, or 0 if it is not in the cache. */
     long countedBytes;
 
-    OpenKey(ByteBuffer id, EventLog log, KeyMatcher matcher) {
+    /** Compares the bytes of keys. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Id(byte[] bytes) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Id id && Arrays.equals(bytes, id.bytes);
+        }
+
+        @Override
+        public int hashCode() {
+            return KeyBytes.hash(bytes, 0, bytes.length);
+        }
+    }
+
+    OpenKey(Id id, EventLog log, KeyMatcher matcher) {
         this.id = id;
         this.log = log;
         this.matcher = matcher;

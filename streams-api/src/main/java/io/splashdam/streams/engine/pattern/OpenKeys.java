@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.pattern;
 
 import io.splashdam.state.cache.CacheLimit;
-import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ReferenceEquality")
 final class OpenKeys {
     private final CacheLimit limit;
-    private final Map<ByteBuffer, OpenKey> byUse = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<OpenKey.Id, OpenKey> byUse = new LinkedHashMap<>(16, 0.75f, true);
 
     private long heapBytes;
     private @Nullable OpenKey largest;
@@ -26,7 +25,7 @@ final class OpenKeys {
     }
 
     @Nullable
-    OpenKey get(ByteBuffer id) {
+    OpenKey get(OpenKey.Id id) {
         return byUse.get(id);
     }
 

@@ -21,10 +21,10 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
     private final byte[] keyBytes;
     private final Row row;
     private final long nowMs;
-    private final TimerChanges timers;
     private final boolean hasInputEnded;
     private final List<Object> results = new ArrayList<>();
 
+    private @Nullable TimerChanges timers;
     private boolean usesState;
     private @Nullable Object state;
 
@@ -34,7 +34,6 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
         this.keyBytes = keyBytes;
         this.row = row;
         this.nowMs = nowMs;
-        this.timers = new TimerChanges(stores, keyBytes);
         this.hasInputEnded = hasInputEnded;
     }
 
@@ -43,10 +42,20 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
         if (usesState) {
             stores.setState(keyBytes, state);
         }
-        timers.apply();
+        if (timers != null) {
+            timers.apply();
+        }
         for (Object result : results) {
             output.forward(row.withValue(result));
         }
+    }
+
+    /** A call that uses no timer does not read their store. */
+    private TimerChanges timers() {
+        if (timers == null) {
+            timers = new TimerChanges(stores, keyBytes);
+        }
+        return timers;
     }
 
     @Override
@@ -102,17 +111,17 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
         Objects.requireNonNull(name, "name cannot be null");
         Instant limited = Objects.requireNonNull(time, "time cannot be null").isAfter(LAST_TIME) ? LAST_TIME : time;
         long timeMs = limited.isBefore(Instant.EPOCH) ? earliestMs : Math.max(earliestMs, limited.toEpochMilli());
-        timers.set(new Timer(name, clock, Instant.ofEpochMilli(timeMs)));
+        timers().set(new Timer(name, clock, Instant.ofEpochMilli(timeMs)));
     }
 
     /** Sets an event-time timer that keeps a record. */
     void setTimer(String name, long timeMs, Waiting record) {
-        timers.set(new Timer(name, Clock.EVENT_TIME, Instant.ofEpochMilli(timeMs), record));
+        timers().set(new Timer(name, Clock.EVENT_TIME, Instant.ofEpochMilli(timeMs), record));
     }
 
     @Nullable
     Timer findTimer(String name) {
-        return timers.find(name);
+        return timers().find(name);
     }
 
     boolean hasInputEnded() {
@@ -121,12 +130,12 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
 
     @Override
     public @Nullable Instant timer(String name) {
-        Timer timer = timers.find(name);
+        Timer timer = timers().find(name);
         return timer == null ? null : timer.time();
     }
 
     @Override
     public void cancelTimer(String name) {
-        timers.cancel(name);
+        timers().cancel(name);
     }
 }
