@@ -32,7 +32,7 @@ final class CapturedValues {
 
     /** The objects of these packages describe operators. Other objects of Splashdam are clients with state. */
     private static final Pattern OPERATORS = Pattern.compile("io[.]splashdam[.](state|streams[.]"
-            + "(kstream|processor|serde|state|engine[.](async|delay|dsl|operator|processor|serde|stores|time|topology)))"
+            + "(kstream|pattern|processor|serde|state|engine[.](async|delay|dsl|operator|processor|serde|stores|time|topology)))"
             + "[.].*");
 
     /** The graph leads to all other nodes, and the declared types include those of other applications. */
@@ -227,7 +227,8 @@ final class CapturedValues {
         if (!describesOperator || SKIPPED.matcher(value.getClass().getName()).matches() || !partsOfNode.add(value)) {
             return "";
         }
-        Holder holder = name.startsWith(STREAMS + "kstream.") ? Holder.FUNCTION : Holder.ENGINE;
+        boolean isOfDsl = name.startsWith(STREAMS + "kstream.") || name.startsWith(STREAMS + "pattern.");
+        Holder holder = isOfDsl ? Holder.FUNCTION : Holder.ENGINE;
         StringBuilder text = new StringBuilder();
         for (Field field : instanceFields(value.getClass())) {
             if (Modifier.isFinal(field.getModifiers())) {

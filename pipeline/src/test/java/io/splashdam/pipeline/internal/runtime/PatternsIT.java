@@ -1,0 +1,151 @@
+package io.splashdam.pipeline.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelinePlan;
+import io.splashdam.pipeline.RunOptions;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.simulation.PatternModel;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Timed;
+import io.splashdam.streams.pattern.Match;
+import io.splashdam.streams.pattern.Pattern;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.apache.kafka.common.serialization.Serde;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs a pattern on a broker, with default settings. */
+@Timeout(120)
+class PatternsIT {
+    private static final Serde<String> TEXT = Serdes.String();
+    private static final long START_MS = Instant.parse("2026-03-01T00:00:00Z").toEpochMilli();
+    private static final int CARDS = 12;
+    private static final int MINUTES_OF_BATCH = 50;
+
+    private final Splashdam splashdam;
+    private final Map<String, List<PatternModel.Timed>> written = new TreeMap<>();
+
+    PatternsIT(@TempDir Path temp) {
+        splashdam = Splashdam.open(temp);
+        splashdam.client().createTopic("attempts", 2, Map.of("retention.ms", "-1"));
+    }
+
+    @AfterEach
+    void close() {
+        splashdam.close();
+    }
+
+    /** At the rescale, most cards have so many failures that some are in blocks. */
+    @Test
+    void shuffledBatchesHaveTheMatchesOfTheModelAlsoAfterARescale() throws Exception {
+        Pattern<String> pattern = guessed(3, "passed");
+        Random random = new Random(1);
+        writeBatch(0, random);
+        run(pattern, new RunOptions());
+        try (Pipeline pipeline = definition(pattern).build(Embedded.on(splashdam))) {
+            pipeline.rescale(6);
+        }
+        writeBatch(1, random);
+
+        run(pattern, new RunOptions().closeWindows());
+
+        List<String> expected = new ArrayList<>();
+        written.forEach((card, events) -> PatternModel.results(pattern, events).stream()
+                .filter(result -> !result.value().startsWith(PatternModel.INCOMPLETE))
+                .forEach(result -> expected.add(card + " " + result.value() + " " + result.timeMs())));
+        assertThat(alerts()).hasSizeGreaterThan(CARDS).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    @Test
+    void thePlanNamesEditedStepsAndNoticesAnEditedCondition() throws Exception {
+        writeBatch(0, new Random(1));
+        run(guessed(3, "passed"), new RunOptions());
+
+        assertThat(plan(guessed(3, "passed")).answer()).startsWith("Nothing has changed");
+        assertThat(plan(guessed(4, "passed")).toString())
+                .contains("A start would be refused")
+                .contains("changed its pattern from failed{3,} followedBy passed within PT1H to failed{4,} followedBy");
+        assertThat(plan(guessed(3, "accepted")).recalculation().differences()).isNotEmpty();
+    }
+
+    private static Pattern<String> guessed(int failures, String success) {
+        return Pattern.<String>begin("failed", attempt -> attempt.startsWith("failed"))
+                .atLeast(failures)
+                .followedBy("passed", attempt -> attempt.startsWith(success))
+                .within(Duration.ofHours(1));
+    }
+
+    private static PipelineBuilder definition(Pattern<String> pattern) {
+        return Pipeline.builder("bank")
+                .topic("alerts", 1)
+                .application(
+                        "watch",
+                        builder -> builder.stream("attempts", Consumed.with(TEXT, TEXT))
+                                .groupByKey()
+                                .match(pattern, Match::toString, Timed.as("guessed"))
+                                .to("alerts", Produced.with(TEXT, TEXT)));
+    }
+
+    private void writeBatch(int batch, Random random) {
+        List<Map.Entry<String, PatternModel.Timed>> attempts = new ArrayList<>();
+        for (int minute = batch * MINUTES_OF_BATCH; minute < (batch + 1) * MINUTES_OF_BATCH; minute++) {
+            for (int card = 0; card < CARDS; card++) {
+                String kind = random.nextInt(30) == 0 ? "passed " : "failed ";
+                var attempt = new PatternModel.Timed(START_MS + minute * 60_000L, kind + minute);
+                written.computeIfAbsent("card" + card, any -> new ArrayList<>()).add(attempt);
+                attempts.add(Map.entry("card" + card, attempt));
+            }
+        }
+        Collections.shuffle(attempts, random);
+        try (var writer = TopicWriter.of(splashdam, "attempts", TEXT, TEXT)) {
+            for (var attempt : attempts) {
+                var _ = writer.write(
+                        attempt.getKey(),
+                        attempt.getValue().value(),
+                        attempt.getValue().timeMs());
+            }
+        }
+    }
+
+    private void run(Pattern<String> pattern, RunOptions options) throws InterruptedException {
+        try (Pipeline pipeline = definition(pattern).build(Embedded.on(splashdam))) {
+            var _ = pipeline.run(options);
+            assertThat(pipeline.app("watch").droppedRecords()).isEmpty();
+        }
+    }
+
+    private PipelinePlan plan(Pattern<String> pattern) {
+        try (Pipeline pipeline = definition(pattern).build(Embedded.on(splashdam))) {
+            return pipeline.plan();
+        }
+    }
+
+    private List<String> alerts() {
+        List<String> alerts = new ArrayList<>();
+        try (var reader = TopicReader.of(splashdam, "alerts", TEXT, TEXT)) {
+            while (!reader.isAtEnd()) {
+                reader.poll(Duration.ZERO)
+                        .forEach(alert -> alerts.add(alert.key() + " " + alert.value() + " " + alert.timestamp()));
+            }
+        }
+        return alerts;
+    }
+}
