@@ -16,6 +16,7 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Timed;
 import io.splashdam.streams.kstream.Watermarks;
 import io.splashdam.streams.processor.StateStore;
 import io.splashdam.streams.serde.JsonSerde;
@@ -288,6 +289,29 @@ class ChangedTopologyIT {
 
         assertThat(results).containsEntry("count", 2L);
         assertThat(refusal(windows(24, 0, "daily"))).contains("a store that was given up earlier");
+    }
+
+    private Consumer<StreamsBuilder> bursts(int events) {
+        var pattern = io.splashdam.streams.pattern.Pattern.<String>begin("any", value -> true)
+                .times(events)
+                .within(Duration.ofDays(1));
+        return builder -> filtered(builder, 0)
+                .groupByKey()
+                .match(pattern, match -> match.all().size(), Timed.as("bursts"))
+                .foreach((key, size) -> results.put("burst", size));
+    }
+
+    @Test
+    void anEditedPatternNeedsAConfirmationAndThenSeesTheKeptEvents() throws Exception {
+        run(2, bursts(3), "late.records.wait.ms", 0);
+
+        String refusal = refusal(bursts(4));
+        assertThat(refusal)
+                .contains("changed its pattern from any{3} within PT24H to any{4} within PT24H")
+                .contains("sees only those earlier events that the previous one has kept");
+        run(2, bursts(4), "late.records.wait.ms", 0, "state.changes.allow", proposed("state.changes.allow", refusal));
+
+        assertThat(results).containsExactly(Map.entry("burst", 4));
     }
 
     @Test

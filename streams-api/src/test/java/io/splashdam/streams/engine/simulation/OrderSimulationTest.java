@@ -97,6 +97,17 @@ class OrderSimulationTest {
     }
 
     @Test
+    void patternsHaveTheMatchesOfTheModelInAnyOrderAndUnderKills() {
+        run(Simulation.FIRST_SEED_OF_PATTERNS, 8);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyPatternsHaveTheMatchesOfTheModelInAnyOrderAndUnderKills() {
+        run(Simulation.FIRST_SEED_OF_PATTERNS, SOAK_SEEDS / 4);
+    }
+
+    @Test
     void undeclaredChainsLoseNoRecord() {
         run(Simulation.FIRST_SEED_OF_CHAINS, FEW_SEEDS);
     }

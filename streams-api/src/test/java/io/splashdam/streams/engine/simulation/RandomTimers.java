@@ -11,12 +11,14 @@ import io.splashdam.streams.kstream.KeyContext;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Timed;
 import io.splashdam.streams.kstream.Watermarks;
+import io.splashdam.streams.pattern.Pattern;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
@@ -96,6 +98,36 @@ final class RandomTimers {
             case 1 -> unfollowed(records, grouped("followers", input));
             default -> counts(records);
         };
+        return scenario(input, isLive, fired);
+    }
+
+    /** Records with equal times have no order across partitions, so the value of a record depends only on its time. */
+    Scenario scenarioWithPattern() {
+        Pattern<String> pattern = RandomPatterns.of(random).pattern(2 * durationMs);
+        boolean withIncomplete = random.nextBoolean();
+        Timed timed = Timed.as("timers").withGrace(Duration.ofMillis(300L * random.nextInt(2)));
+        write(PatternDriver.texts(group(stream("in")).match(pattern, timed), withIncomplete)
+                .filter((key, value) -> !key.startsWith(MARK)));
+        pipeline.description()
+                .add("%s, incomplete %b, grace %d ms, watermarks %b, windows %b, regroups %b, %s"
+                        .formatted(
+                                pattern, withIncomplete, timed.graceMs(), hasWatermarks, hasWindows, regroups, shape));
+
+        boolean isLive = random.nextBoolean();
+        List<SourceRecord> input = new ArrayList<>(RandomInput.of(pipeline, random, isLive, 0, shape.epochMs()));
+        input.replaceAll(record -> withEvent(scale > 1 ? scaled(record) : record));
+        return scenario(input, isLive, matches(pattern, withIncomplete, input));
+    }
+
+    private SourceRecord withEvent(SourceRecord record) {
+        long timeMs = record.message().timestampMs();
+        long sinceEpochMs = timeMs - shape.epochMs();
+        String event = RandomPatterns.event(new Random(new SplittableRandom(sinceEpochMs).nextLong()), sinceEpochMs);
+        return new SourceRecord(
+                record.partition(), timeMs, Message.of(timeMs, record.message().keyText(), event));
+    }
+
+    private Scenario scenario(List<SourceRecord> input, boolean isLive, List<Message> fired) {
         if (hasWindows || hasWatermarks) {
             addEnds(input);
         }
@@ -121,14 +153,20 @@ final class RandomTimers {
         return RandomHolds.keyOf(MARK, partition, pipeline.partitionCount("in"));
     }
 
+    /** Records with equal times have no order across partitions, so no value may tell them apart. */
     private KGroupedStream<String, String> input(String topic) {
+        return group(stream(topic).mapValues(value -> "v"));
+    }
+
+    private KStream<String, String> stream(String topic) {
         pipeline.inputs().put(topic, Pipeline.Kind.STREAM);
         pipeline.partitions().put(topic, partitions);
         Consumed<String, String> plain = Consumed.with(Serdes.String(), Serdes.String());
-        // Records with equal times have no order across partitions, so no value may tell them apart.
-        KStream<String, String> stream = builder.stream(
-                        topic, hasWatermarks ? plain.withWatermarks(Watermarks.outOfOrderness(Duration.ZERO)) : plain)
-                .mapValues(value -> "v");
+        return builder.stream(
+                topic, hasWatermarks ? plain.withWatermarks(Watermarks.outOfOrderness(Duration.ZERO)) : plain);
+    }
+
+    private KGroupedStream<String, String> group(KStream<String, String> stream) {
         return regroups ? stream.groupBy((key, value) -> groupOf(key)) : stream.groupByKey();
     }
 
@@ -184,6 +222,21 @@ final class RandomTimers {
                 .map(each -> Message.of(each.timestampMs(), groupOf(each.keyText()), "v"))
                 .sorted(Comparator.comparingLong(Message::timestampMs))
                 .toList();
+    }
+
+    private List<Message> matches(Pattern<String> pattern, boolean withIncomplete, List<SourceRecord> input) {
+        List<Message> results = new ArrayList<>();
+        RandomHolds.recordsOf("in", input).stream()
+                .sorted(Comparator.comparingLong(Message::timestampMs))
+                .collect(Collectors.groupingBy(
+                        each -> groupOf(each.keyText()),
+                        Collectors.mapping(
+                                each -> new PatternModel.Timed(each.timestampMs(), each.valueText()),
+                                Collectors.toList())))
+                .forEach((key, events) -> PatternModel.results(pattern, events).stream()
+                        .filter(result -> withIncomplete || !result.value().startsWith(PatternModel.INCOMPLETE))
+                        .forEach(result -> results.add(Message.of(result.timeMs(), key, result.value()))));
+        return results;
     }
 
     private List<Message> silences(List<Message> records) {

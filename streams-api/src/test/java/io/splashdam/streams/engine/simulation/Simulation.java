@@ -59,6 +59,9 @@ final class Simulation {
     /** The million seeds from this one have {@link RandomTimers} with each kind of {@link Deliveries} in turn. */
     static final long FIRST_SEED_OF_DELIVERIES = 440_000_000;
 
+    /** The million seeds from this one have {@link RandomTimers} with a pattern. Every other one has {@link Deliveries}. */
+    static final long FIRST_SEED_OF_PATTERNS = 470_000_000;
+
     /** The million seeds from this one are those of {@link RandomSwitch}. */
     static final long FIRST_SEED_OF_SWITCHES = 600_000_000;
 
@@ -104,12 +107,13 @@ final class Simulation {
         InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
         hasSnapshots = isAmong(seed, FIRST_SEED_OF_SNAPSHOTS);
         boolean hasStops = isAmong(seed, FIRST_SEED_OF_STOPS);
-        Deliveries.Kind delivery = isAmong(seed, FIRST_SEED_OF_DELIVERIES)
-                ? Deliveries.Kind.values()[(int) (seed % Deliveries.Kind.values().length)]
+        boolean hasPattern = isAmong(seed, FIRST_SEED_OF_PATTERNS);
+        Deliveries.Kind delivery = isAmong(seed, FIRST_SEED_OF_DELIVERIES) || (hasPattern && seed % 2 == 0)
+                ? Deliveries.Kind.values()[(int) ((hasPattern ? seed / 2 : seed) % Deliveries.Kind.values().length)]
                 : null;
         RandomTimers delivered = delivery == null ? null : RandomTimers.forDeliveries(random, delivery, nowMs);
         if (delivered != null) {
-            scenario = delivered.scenario();
+            scenario = hasPattern ? delivered.scenarioWithPattern() : delivered.scenario();
             scenario.pipeline().description().add(delivery.name());
         } else if (hasSnapshots) {
             // A snapshot promises the results of a backlog.
@@ -131,9 +135,10 @@ final class Simulation {
             InputShape shape = InputShape.random(random, nowMs);
             scenario = scenarioWithInputHolds(clock, shape);
             arrivesUnsorted = scenario.isLive() && !shape.isSorted();
-        } else if (isAmong(seed, FIRST_SEED_OF_TIMERS)) {
+        } else if (isAmong(seed, FIRST_SEED_OF_TIMERS) || hasPattern) {
             InputShape shape = InputShape.random(random, nowMs);
-            scenario = new RandomTimers(random, shape).scenario();
+            RandomTimers timers = new RandomTimers(random, shape);
+            scenario = hasPattern ? timers.scenarioWithPattern() : timers.scenario();
             arrivesUnsorted = scenario.isLive() && !shape.isSorted();
         } else if (seed >= FIRST_SEED_OF_DIAMONDS) {
             scenario = DiamondsTest.scenario(random, calls);
