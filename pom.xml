@@ -662,6 +662,7 @@
       <id>soak</id>
       <properties><excluded.groups/><included.groups>soak | scaled</included.groups><soak.percent>100</soak.percent><test.compiler.args/><waiting.test.forks>1</waiting.test.forks><lone.test.forks>1</lone.test.forks></properties>
       <modules>
+        <module>tests/flink</module>
         <module>tests/programs/kafka</module>
         <module>tests/programs/connect</module>
         <module>tests/programs/streams</module>
