@@ -56,6 +56,7 @@ import picocli.CommandLine.Spec;
             "'pipeline' runs the first pipeline and the demo beside Flink, and cannot be combined with other workloads.",
             "Its parts are pipeline-sums, pipeline-revenue and pipeline-delays, each also with -heap or -rocksdb for Flink's state.",
             "`general` runs three further pipelines in the same way: general-visits, general-payments and general-accounts.",
+            "`patterns` compares a pattern of events with Flink's CEP library.",
             "The exit code is 1 if a workload has failed. The results of all others are still reported."
         })
 final class CompareCommand implements Callable<Integer> {

@@ -23,6 +23,12 @@ public enum Peer {
             "org.apache.flink:flink-connector-files:" + versionInPom("flink"),
             "org.apache.flink:flink-csv:" + versionInPom("flink"),
             "org.apache.flink:flink-statebackend-rocksdb:" + versionInPom("flink")),
+    FLINK_WITH_PATTERNS(
+            "Flink",
+            "org.apache.flink:flink-clients:" + versionInPom("flink"),
+            "org.apache.flink:flink-connector-files:" + versionInPom("flink"),
+            "org.apache.flink:flink-csv:" + versionInPom("flink"),
+            "org.apache.flink:flink-cep:" + versionInPom("flink")),
     /** Has jars of its own, because Hadoop would delay the start of the other programs. */
     FLINK_WITH_PARQUET(
             "Flink",

@@ -49,6 +49,12 @@ class CompareSoakIT {
     }
 
     @Test
+    void aPatternHasTheExpectedResultsOnBothSides() throws Exception {
+        assertThat(compare("--workloads", "patterns", "--rows", "50000").results())
+                .hasSize(1);
+    }
+
+    @Test
     void wholePipelinesHaveTheExpectedResultsOnAllSides() throws Exception {
         Report report = compare("--workloads", "pipeline", "--rows", "50000");
 

@@ -162,6 +162,11 @@ enum GeneralJob implements PipelineJob {
     }
 
     @Override
+    public String family() {
+        return "general";
+    }
+
+    @Override
     public String title() {
         return title;
     }

@@ -24,6 +24,11 @@ interface PipelineJob {
     /** Returns the name in {@code --workloads} and for the program of Flink. */
     String id();
 
+    /** Returns the word that selects this job together with similar ones. */
+    default String family() {
+        return "pipeline";
+    }
+
     /** Returns the name for people. */
     String title();
 

@@ -14,13 +14,13 @@ record PipelineWorkload(PipelineJob job, FlinkState state) {
                     Stream.of(
                             new PipelineWorkload(GeneralJob.VISITS, FlinkState.HEAP),
                             new PipelineWorkload(GeneralJob.PAYMENTS, FlinkState.HEAP),
-                            new PipelineWorkload(GeneralJob.ACCOUNTS, FlinkState.ROCKSDB)))
+                            new PipelineWorkload(GeneralJob.ACCOUNTS, FlinkState.ROCKSDB),
+                            new PipelineWorkload(new AttemptsJob(), FlinkState.HEAP)))
             .toList();
 
     /** Returns a name such as {@code pipeline-revenue-heap} or {@code general-visits-heap}. */
     String name() {
-        return (job instanceof GeneralJob ? "general-" : "pipeline-") + job.id() + "-"
-                + state.name().toLowerCase(Locale.ROOT);
+        return job.family() + "-" + job.id() + "-" + state.name().toLowerCase(Locale.ROOT);
     }
 
     String title() {

@@ -42,6 +42,7 @@ class PipelineJobsTest {
         assertThat(selectedBy("pipeline-revenue-heap")).containsExactly("pipeline-revenue-heap");
         assertThat(selectedBy("general"))
                 .containsExactly("general-visits-heap", "general-payments-heap", "general-accounts-rocksdb");
+        assertThat(selectedBy("patterns")).containsExactly("patterns-attempts-heap");
         assertThat(selectedBy("pipe")).isEmpty();
     }
 
