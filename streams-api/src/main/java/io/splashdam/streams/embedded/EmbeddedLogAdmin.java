@@ -186,6 +186,11 @@ record EmbeddedLogAdmin(Broker broker) implements LogAdmin {
     }
 
     @Override
+    public OffsetWriter offsetWriter(String topic) {
+        return new EmbeddedOffsetWriter(broker.client(), topic);
+    }
+
+    @Override
     public void setOffsets(String group, Map<TopicPartition, Commit> commits) {
         Map<TopicPartition, Committed> all = new HashMap<>();
         commits.forEach((partition, it) -> all.put(partition, new Committed(it.offset(), it.metadata())));

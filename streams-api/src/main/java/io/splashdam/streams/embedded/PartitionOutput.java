@@ -1,5 +1,6 @@
 package io.splashdam.streams.embedded;
 
+import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
@@ -69,6 +70,18 @@ final class PartitionOutput {
                 value.length(),
                 headers.array(),
                 headers.size());
+    }
+
+    /** Leaves out some offsets, which count as {@link #records}. */
+    void skip(long offsets) {
+        if (!current.builder.isEmpty()) {
+            finishBatch();
+        }
+        compression.awaitAll();
+        ByteBuffer gap = BatchBuilder.empty(0, offsets, -1);
+        fullBytes += gap.limit();
+        addFull(gap);
+        records += offsets;
     }
 
     private void encode(List<Header> all) {

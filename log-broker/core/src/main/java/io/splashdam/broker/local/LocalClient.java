@@ -222,7 +222,27 @@ public final class LocalClient implements TopicAdmin {
             return cluster.append(new TopicPartition(topic, partition), batches);
         }
         CompletableFuture<Long> future = new CompletableFuture<>();
-        append(topic, partition, batches, new AppendCallback() {
+        append(topic, partition, batches, completing(future));
+        return future;
+    }
+
+    /**
+     * Appends batches that this process has built, without validating them. An {@linkplain io.splashdam.broker.record.BatchBuilder#empty empty batch}
+     * among them leaves a gap in the offsets.
+     *
+     * @return completes with the first offset
+     */
+    public CompletableFuture<Long> appendBuilt(String topic, int partition, ByteBuffer batches) {
+        requireSingleNode("appends with gaps");
+        Partition to = partition(topic, partition);
+        CompletableFuture<Long> future = new CompletableFuture<>();
+        AppendCallback reply = completing(future);
+        ring.submitAndWait(() -> ring.tryAppend(to, batches, true, reply));
+        return future;
+    }
+
+    private static AppendCallback completing(CompletableFuture<Long> future) {
+        return new AppendCallback() {
             @Override
             public void onAppended(long baseOffset, long logAppendTimeMs) {
                 future.complete(baseOffset);
@@ -232,8 +252,7 @@ public final class LocalClient implements TopicAdmin {
             public void onRejected(ErrorCode error, String message) {
                 future.completeExceptionally(new LocalException(error, message));
             }
-        });
-        return future;
+        };
     }
 
     /**

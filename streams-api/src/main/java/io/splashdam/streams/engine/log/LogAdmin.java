@@ -1,6 +1,8 @@
 package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.operator.Row;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -49,6 +51,20 @@ public interface LogAdmin {
 
     /** Creates a topic that may just have been deleted. */
     void createTopic(String topic, int partitions, int replicas, Map<String, String> config);
+
+    /** Returns a writer for the copy of a topic. Only a single embedded broker has one, because Kafka's protocol cannot skip offsets. */
+    default OffsetWriter offsetWriter(String topic) {
+        throw new UnsupportedOperationException("Expected a log that can skip offsets, but this one cannot");
+    }
+
+    /** Appends records at chosen offsets. It must be the only writer of its topic. Used by one thread. */
+    interface OffsetWriter {
+        /** Adds a record at an offset that its partition has not reached. */
+        void append(int partition, long offset, Row record);
+
+        /** Writes all records, and returns when each partition has its end offset. */
+        void finish(List<Long> ends);
+    }
 
     /** Sets the offsets of a group without members. */
     void setOffsets(String group, Map<TopicPartition, LogClient.Commit> commits);
