@@ -38,6 +38,7 @@ class CommandLineTest {
                 "run",
                 "serve",
                 "plan",
+                "preview",
                 "print",
                 "recalculate",
                 "accept",

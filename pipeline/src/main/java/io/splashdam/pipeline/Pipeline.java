@@ -4,24 +4,31 @@ import io.splashdam.broker.storage.Location;
 import io.splashdam.broker.storage.Schemes;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.internal.graph.PartGraph;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineFile;
 import io.splashdam.pipeline.internal.graph.PipelinePicture;
 import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
 import io.splashdam.pipeline.internal.move.MoveOperation;
 import io.splashdam.pipeline.internal.pause.PausedParts;
+import io.splashdam.pipeline.internal.preview.LiveLog;
+import io.splashdam.pipeline.internal.preview.PreviewRequest;
+import io.splashdam.pipeline.internal.preview.Previewer;
 import io.splashdam.pipeline.internal.recalculate.Choices;
 import io.splashdam.pipeline.internal.reset.Operation;
 import io.splashdam.pipeline.internal.runtime.Failures;
+import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.pipeline.internal.savepoint.RescaleOperation;
 import io.splashdam.pipeline.internal.savepoint.RollbackOperation;
 import io.splashdam.pipeline.internal.savepoint.SavepointOperation;
 import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -237,6 +244,32 @@ public final class Pipeline implements AutoCloseable {
     /** Returns what the pipeline has done so far, also after it has been closed. */
     public PipelineSummary summary() {
         return run.summary();
+    }
+
+    /**
+     * Replays the input of the live pipeline with this code, and compares the results, as {@code splashdam preview} does. The live
+     * pipeline may be running. Its log is only read, and no connector runs. The replay has a log of its own in the directory
+     * {@code ID-preview}, so a later preview of the same code only catches up.
+     *
+     * @throws PipelineException if the pipeline has never run, if there are obstacles, or if this code fails at a record
+     */
+    public Preview preview() throws InterruptedException {
+        return preview(new PreviewOptions());
+    }
+
+    /** Like {@link #preview()}, with options. */
+    public Preview preview(PreviewOptions options) throws InterruptedException {
+        var request = new PreviewRequest(
+                options.directory,
+                options.allowed,
+                options.keyFields,
+                options.startsAgain,
+                Objects.requireNonNullElse(options.progress, log::info),
+                options.changes);
+        PipelineDefinition definition = run.instance().definition();
+        try (LogClient live = LiveLog.connect(run.instance().logClient(), definition)) {
+            return new Previewer(definition, () -> live, request, new RunSignals()).run();
+        }
     }
 
     /**

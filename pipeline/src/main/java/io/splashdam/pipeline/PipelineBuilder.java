@@ -230,7 +230,7 @@ public final class PipelineBuilder {
      * Makes this pipeline a program with a command line. Without arguments, it opens a broker in the directory {@code ID-data},
      * processes all new input, and prints a summary. Windows whose end the input has not reached stay open for the next run.
      *
-     * <p>The other commands are {@code serve}, {@code plan}, {@code recalculate}, {@code accept}, {@code print}, {@code savepoint}, {@code rollback} and {@code rescale}.
+     * <p>The other commands are {@code serve}, {@code plan}, {@code preview}, {@code recalculate}, {@code accept}, {@code print}, {@code savepoint}, {@code rollback} and {@code rescale}.
      * {@code --bootstrap} selects a cluster, and {@code --help} lists all options. Options take precedence over {@link #set}.
      *
      * <p>This method returns only after it has processed all input, so that the caller can use the results. In all other cases,

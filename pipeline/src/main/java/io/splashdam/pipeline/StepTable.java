@@ -29,16 +29,7 @@ final class StepTable {
             return notes.toString();
         }
         rows.add(0, List.of("STEP", "IN", "OUT", "WHY"));
-        return aligned(rows) + notes;
-    }
-
-    private static String aligned(List<List<String>> rows) {
-        String format = "%-" + width(rows, 0) + "s  %" + width(rows, 1) + "s  %" + width(rows, 2) + "s  %s\n";
-        return rows.stream().map(row -> format.formatted(row.toArray())).collect(Collectors.joining());
-    }
-
-    private static int width(List<List<String>> rows, int column) {
-        return rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow();
+        return Columns.aligned(rows, column -> column == 1 || column == 2) + notes;
     }
 
     private static String note(String label, Step step) {

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.internal.command.AcceptCommand;
 import io.splashdam.pipeline.internal.command.BenchmarkCommand;
 import io.splashdam.pipeline.internal.command.MoveCommand;
 import io.splashdam.pipeline.internal.command.PlanCommand;
+import io.splashdam.pipeline.internal.command.PreviewCommand;
 import io.splashdam.pipeline.internal.command.PrintCommand;
 import io.splashdam.pipeline.internal.command.RecalculateCommand;
 import io.splashdam.pipeline.internal.command.RescaleCommand;
@@ -28,6 +29,7 @@ public final class FileCommands {
         commands.put("serve", terminal -> new ServeCommand(terminal, new FileOrigin()));
         commands.put("resume", terminal -> new ResumeCommand(terminal, null));
         commands.put("plan", terminal -> new PlanCommand(terminal, new FileOrigin()));
+        commands.put("preview", terminal -> new PreviewCommand(terminal, new FileOrigin()));
         commands.put("print", terminal -> new PrintCommand(terminal, new FileOrigin()));
         commands.put("recalculate", terminal -> new RecalculateCommand(terminal, new FileOrigin()));
         commands.put("accept", terminal -> new AcceptCommand(terminal, new FileOrigin()));

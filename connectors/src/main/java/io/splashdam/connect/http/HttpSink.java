@@ -77,6 +77,11 @@ public record HttpSink(
 
     @Override
     public Optional<List<String>> keyFields() {
+        return declaredKeyFields();
+    }
+
+    @Override
+    public Optional<List<String>> declaredKeyFields() {
         return bulk != null && bulk.operations().isKeyed() ? Optional.of(List.of()) : Optional.empty();
     }
 

@@ -192,9 +192,14 @@ public record JdbcSink(
     }
 
     @Override
+    public Optional<List<String>> declaredKeyFields() {
+        return keyColumns.isEmpty() ? Optional.empty() : Optional.of(usesRecordKey ? List.of() : keyColumns);
+    }
+
+    @Override
     public Optional<List<String>> keyFields() throws IOException {
         if (!keyColumns.isEmpty()) {
-            return Optional.of(usesRecordKey ? List.of() : keyColumns);
+            return declaredKeyFields();
         }
         try (Connection connection = database.client().connect()) {
             return Optional.ofNullable(SinkTable.find(options(), connection))

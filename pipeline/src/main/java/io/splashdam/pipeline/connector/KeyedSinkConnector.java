@@ -20,4 +20,9 @@ public interface KeyedSinkConnector extends SinkConnector {
      * @throws IOException if the target has to be asked, and is not available
      */
     Optional<List<String>> keyFields() throws IOException;
+
+    /** Returns the {@link #keyFields} if they are known without asking the target. A preview compares the rows by them. */
+    default Optional<List<String>> declaredKeyFields() {
+        return Optional.empty();
+    }
 }

@@ -225,6 +225,16 @@ final class EmbeddedLog implements LogClient {
     }
 
     @Override
+    public Map<TopicPartition, Commit> latestCommits(String applicationId) {
+        Map<TopicPartition, Commit> commits = new HashMap<>();
+        client.groupOffsets()
+                .committedWithMetadata(applicationId)
+                .join()
+                .forEach((partition, found) -> commits.put(partition, new Commit(found.offset(), found.metadata())));
+        return commits;
+    }
+
+    @Override
     public long beginningOffset(TopicPartition partition) {
         return client.beginningOffset(partition.topic(), partition.partition());
     }

@@ -2,12 +2,10 @@ package io.splashdam.pipeline.internal.benchmark;
 
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PartGraph;
-import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import io.splashdam.pipeline.internal.graph.TopicDefinition;
 import io.splashdam.schemas.client.RegistryClient;
-import io.splashdam.streams.StreamsConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,10 +59,7 @@ public final class Sandbox {
     /** Returns the pipeline that runs in the temporary directory. */
     public PipelineDefinition definition() {
         List<Part> parts = new ArrayList<>(inputs.sources());
-        real.graph()
-                .applications()
-                .forEach(each -> parts.add(
-                        new PipelineApplication(each.name(), config(each.config(), directory), each.definition())));
+        real.graph().applications().forEach(each -> parts.add(each.detached(directory.resolve("streams"), Map.of())));
         parts.addAll(sinks.definitions());
         var graph = new PartGraph(real.id(), parts, List.of());
         return new PipelineDefinition(settings(), graph.withTopics(topics(graph)));
@@ -76,16 +71,6 @@ public final class Sandbox {
         Inputs.unwrittenTopics(graph).forEach(topic -> topics.put(topic, new TopicDefinition(topic, -1, Map.of())));
         real.graph().topics().forEach(topic -> topics.put(topic.name(), topic));
         return List.copyOf(topics.values());
-    }
-
-    /** The application itself may have set these keys, so it is not enough to remove them from those of the pipeline. */
-    private static StreamsConfig config(StreamsConfig given, Path directory) {
-        Map<String, Object> all = new TreeMap<>(given.originals());
-        all.keySet()
-                .removeIf(key ->
-                        PipelineSettings.isOfClients(key) || key.matches("bootstrap\\.servers|application\\.server"));
-        all.put("state.dir", directory.resolve("streams").toString());
-        return new StreamsConfig(all);
     }
 
     private PipelineSettings settings() {

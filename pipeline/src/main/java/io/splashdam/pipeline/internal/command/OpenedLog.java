@@ -25,9 +25,11 @@ import org.slf4j.LoggerFactory;
  * Holds the log that the settings of a pipeline name: a broker in this process, or a cluster. Owned by the main thread.
  *
  * @param where the fields of the line {@code running} that describe the log
+ * @param isSnapshot true for the copy of a log that a service uses
  * @param onClose closes the broker
  */
-record OpenedLog(LogConnection connection, String where, Runnable onClose) implements AutoCloseable {
+record OpenedLog(LogConnection connection, String where, boolean isSnapshot, Runnable onClose)
+        implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OpenedLog.class);
 
     /** Opens a log that is only read. If a service uses the data directory, the result is a copy that ends with this object. */
@@ -51,7 +53,7 @@ record OpenedLog(LogConnection connection, String where, Runnable onClose) imple
             LogConnection connection = Embedded.on(copy.splashdam());
             // Nothing else would end the transactions that were open at the moment of the copy.
             connection.unwrap(LogClient.class).admin().fence(any -> true);
-            return new OpenedLog(connection, "data=" + data, copy::close);
+            return new OpenedLog(connection, "data=" + data, true, copy::close);
         } catch (RuntimeException e) {
             copy.close();
             throw e;
@@ -75,14 +77,15 @@ record OpenedLog(LogConnection connection, String where, Runnable onClose) imple
         if (data == null) {
             settings.broker().keySet().forEach(key -> log.warn("broker.{} has no effect without --embedded", key));
             String bootstrap = String.valueOf(settings.bootstrap());
-            return new OpenedLog(LogConnection.to(bootstrap, Map.of()), "kafka=" + bootstrap, () -> {});
+            return new OpenedLog(LogConnection.to(bootstrap, Map.of()), "kafka=" + bootstrap, false, () -> {});
         }
         Splashdam splashdam = open(data, settings, broker, isForPlan);
         try {
             Broker.of(splashdam).config().warnings().forEach(log::warn);
             Integer port = settings.listen();
             String kafka = port == null || isForPlan ? "" : "kafka=" + splashdam.listen(port) + " ";
-            return new OpenedLog(Embedded.on(splashdam), kafka + "data=" + data + servers(splashdam), splashdam::close);
+            return new OpenedLog(
+                    Embedded.on(splashdam), kafka + "data=" + data + servers(splashdam), false, splashdam::close);
         } catch (RuntimeException e) {
             splashdam.close();
             throw e;

@@ -81,6 +81,9 @@ public record PlanReport(PrintStream out, boolean isJson) {
         if (recalculation.steps().isEmpty()) {
             return;
         }
+        if (recalculation.parts().stream().anyMatch(part -> part.startsWith("app."))) {
+            out.println("To see first which results would change, use " + PipelineRemedies.PREVIEW + ".");
+        }
         if (plan.isRecalculatedAtStart()) {
             out.println("A service does that only with " + PipelineRemedies.recalculate(true) + ".");
         } else if (plan.refusal() == null) {

@@ -5,9 +5,12 @@ import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.Preview;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
 import io.splashdam.pipeline.internal.pause.RecordFailure;
+import io.splashdam.pipeline.internal.preview.PreviewRequest;
+import io.splashdam.pipeline.internal.preview.Previewer;
 import io.splashdam.pipeline.internal.recalculate.Choices;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
@@ -61,6 +64,19 @@ final class Runner {
         try (var log = OpenedLog.forPlan(definition.settings());
                 var run = new PipelineRun(definition, log.connection(), new RunSignals())) {
             report.print(run.whileStopped(run.checks()::plan));
+        } catch (RuntimeException e) {
+            throw withExitCode(e);
+        }
+    }
+
+    /** Compares the results of the present code with the live ones. */
+    Preview preview(PreviewRequest request) {
+        try (var stop = new StopRequest(definition);
+                var live = new OpenedLiveLog(definition)) {
+            return new Previewer(definition, live, request, stop.signals()).run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.FAILED, "interrupted", "");
         } catch (RuntimeException e) {
             throw withExitCode(e);
         }

@@ -3,8 +3,11 @@ package io.splashdam.pipeline.internal.graph;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.pipeline.TopologyOutline;
+import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,26 @@ public final class PipelineApplication implements Part {
 
     public TopologyOutline outline() {
         return outline;
+    }
+
+    /** Returns true if the last row of each key of an input is enough for a replay, as for a global table or a join of tables. */
+    public boolean needsOnlyLastRows(String topic) {
+        return outline.globalInputs().contains(topic) || inputs.stream().allMatch(outline::readsAsTable);
+    }
+
+    /**
+     * Returns a copy for another log, which shares neither clients, a registry, a port nor local stores with this application.
+     *
+     * @param added further settings of the copy
+     */
+    public PipelineApplication detached(Path stateDirectory, Map<String, ?> added) {
+        Map<String, Object> all = new TreeMap<>(config.originals());
+        all.keySet()
+                .removeIf(key ->
+                        PipelineSettings.isOfClients(key) || key.matches("bootstrap\\.servers|application\\.server"));
+        all.put("state.dir", stateDirectory.toString());
+        all.putAll(added);
+        return new PipelineApplication(name, new StreamsConfig(all), definition);
     }
 
     @Override

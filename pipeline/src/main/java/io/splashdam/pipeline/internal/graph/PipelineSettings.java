@@ -190,6 +190,11 @@ public record PipelineSettings(
         return CLIENT_KEY.matcher(key).matches() || REGISTRY_KEY.matcher(key).matches();
     }
 
+    /** Returns true if a key is only for the client of a schema registry. */
+    public static boolean isOfRegistry(String key) {
+        return REGISTRY_KEY.matcher(key).matches();
+    }
+
     /** Removes the wanted keys from a map, and returns them with their values. */
     public static Map<String, String> take(Map<String, String> keys, Predicate<String> isWanted) {
         Map<String, String> taken = new TreeMap<>(keys);

@@ -73,6 +73,11 @@ public final class PipelineMigration {
         }
     }
 
+    /** Returns true if a pipeline has an earlier format. Changes nothing. */
+    public static boolean isDue(LogClient logClient, PipelineDefinition definition) {
+        return new PipelineMigration(logClient, definition).isDue();
+    }
+
     private boolean isDue() {
         Set<String> topics = logClient.topics();
         if (!topics.contains(id + PROVENANCE) && !topics.contains(id + OFFSETS)) {

@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.metadata.MovedOffsets;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
+import io.splashdam.pipeline.internal.metadata.TopicIds;
 import io.splashdam.pipeline.internal.move.TopicCopy.Conversion;
 import io.splashdam.pipeline.internal.pause.SkipLog;
 import io.splashdam.pipeline.internal.provenance.TargetOwner;
@@ -21,9 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +30,9 @@ import org.jspecify.annotations.Nullable;
  * needs no change, because that progress keeps its offsets. Used by one thread.
  */
 final class Translation implements MovedOffsets {
-    private static final Pattern TOPIC_ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-
     private final Map<String, TopicCopy> copies = new HashMap<>();
     private final PositionHeader.Mover positions = new PositionHeader.Mover();
-
-    /** The ids of the copies by those of the originals. */
-    private final Map<String, String> topicIds = new HashMap<>();
+    private final TopicIds topicIds = new TopicIds();
 
     /** @param all the topics, which have been read */
     Translation(List<TopicCopy> all) {
@@ -100,22 +95,18 @@ final class Translation implements MovedOffsets {
     }
 
     private byte @Nullable [] withNewIds(byte @Nullable [] text) {
-        return text == null ? null : withNewIds(new String(text, UTF_8)).getBytes(UTF_8);
-    }
-
-    private String withNewIds(String text) {
-        return TOPIC_ID.matcher(text).replaceAll(id -> topicIds.getOrDefault(id.group(), id.group()));
+        return text == null ? null : topicIds.replaceIn(new String(text, UTF_8)).getBytes(UTF_8);
     }
 
     /** Replaces the pipeline's own records on the new cluster. */
     void copyRecords(PipelineRecords originals, Destination destination) {
         PipelineRecords records = destination.records();
-        records.replaceWith(originals, TargetOwner.TYPES_OF_LOG, this::withNewIds);
+        records.replaceWith(originals, TargetOwner.TYPES_OF_LOG, topicIds::replaceIn);
         new SkipLog(destination.cluster().logClient(), records).move(this);
         Withdrawal withdrawal = new Withdrawal(records);
         for (TopicCopy copy : copies.values()) {
             if (copy.placements().stream().anyMatch(each -> each.beginning() != each.originalBeginning())) {
-                String id = Objects.requireNonNull(topicIds.get(copy.originalId()));
+                String id = topicIds.replaceIn(copy.originalId());
                 Map<String, List<Long>> boundaries = RunBoundaries.entriesOf(copy.name(), id, records);
                 boundaries.replaceAll((name, offsets) -> of(copy.name(), offsets));
                 RunBoundaries.move(boundaries, records);

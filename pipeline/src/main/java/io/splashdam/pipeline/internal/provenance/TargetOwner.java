@@ -7,6 +7,7 @@ import io.splashdam.pipeline.internal.metadata.Arrival;
 import io.splashdam.pipeline.internal.metadata.Departure;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
+import io.splashdam.pipeline.internal.metadata.PreviewMark;
 import io.splashdam.pipeline.internal.metadata.RecordType;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import java.io.IOException;
@@ -88,7 +89,8 @@ public record TargetOwner(PipelineRecords records) {
         Metadata stored = records.read();
         return Departure.in(stored)
                 .map(departure -> departure.refusal(records.pipelineId()))
-                .or(() -> Arrival.in(stored).flatMap(arrival -> arrival.refusal(records.pipelineId())));
+                .or(() -> Arrival.in(stored).flatMap(arrival -> arrival.refusal(records.pipelineId())))
+                .or(() -> PreviewMark.refusal(stored, records.pipelineId()));
     }
 
     /** Returns the part of the {@link #refusal} that concerns the targets. */

@@ -6,9 +6,7 @@ import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.task.TopicScan;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the applications whose results reach some recipients, and how far they have read. Reads the log, and changes nothing. */
-final class Chain {
+public final class Chain {
     /** In the order of the pipeline. */
     final List<PipelineApplication> applications;
 
@@ -59,65 +57,63 @@ final class Chain {
 
     /** Returns the greatest committed offsets of the inputs. Those that have never been read are missing. */
     Map<String, List<Long>> processed() {
-        Map<TopicPartition, Long> present = new HashMap<>();
-        applications.forEach(part -> addGreatest(log.latestCommittedOffsets(part.id()), present));
-        recipients.forEach(recipient -> addGreatest(recipient.offsets(log), present));
+        Map<TopicPartition, Long> present = commits().greatest();
+        recipients.forEach(recipient ->
+                recipient.offsets(log).forEach((partition, offset) -> present.merge(partition, offset, Math::max)));
         // A renamed application has no offsets of its own.
-        Map<TopicPartition, Long> former = new HashMap<>();
-        formerApplications.forEach(part -> addGreatest(log.latestCommittedOffsets(part.id()), former));
-
-        Map<String, List<Long>> processed = new TreeMap<>();
-        for (String topic : inputs()) {
-            Stream.of(present, former)
-                    .filter(offsets -> has(offsets, topic))
-                    .findFirst()
-                    .ifPresent(offsets -> processed.put(topic, inOrder(offsets, topic)));
-        }
+        List<String> formerIds =
+                formerApplications.stream().map(RemovedPart::id).toList();
+        Map<String, List<Long>> processed =
+                byTopic(log, inputs(), Commits.read(log, formerIds).greatest());
+        processed.putAll(byTopic(log, inputs(), present));
         return processed;
+    }
+
+    /** Returns the offset of each partition, for those of some topics that have any offset. */
+    public static Map<String, List<Long>> byTopic(
+            LogClient log, Set<String> topics, Map<TopicPartition, Long> offsets) {
+        Map<String, List<Long>> found = new TreeMap<>();
+        topics.stream()
+                .filter(topic -> has(offsets, topic))
+                .forEach(topic -> found.put(topic, inOrder(log, offsets, topic)));
+        return found;
     }
 
     /** Returns the event time that records on their way held at the last commits, by topic. No later window had been closed. */
     Map<String, Long> heldMs() {
-        Map<String, Long> heldMs = new TreeMap<>();
-        applications.forEach(part -> log.latestCommits(part.id())
-                .forEach((partition, commit) ->
-                        commit.heldMs().ifPresent(timeMs -> heldMs.merge(partition.topic(), timeMs, Math::min))));
-        return heldMs;
+        return commits().leastMs(LogClient.Commit::heldMs);
     }
 
     /** Returns {@link Boundary#clocks}. */
     Map<String, Map<String, Long>> clocks() {
-        Map<String, Map<String, Long>> clocks = new TreeMap<>();
-        applications.forEach(
-                part -> clocks.put(part.id(), new StoredApplication(log, part.id()).contributionOfClock()));
-        return clocks;
+        return commits().clocks(log);
     }
 
-    private static void addGreatest(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> greatest) {
-        offsets.forEach((partition, offset) -> greatest.merge(partition, offset, Math::max));
+    private Commits commits() {
+        return Commits.read(log, ids(applications));
     }
 
-    static boolean has(Map<TopicPartition, Long> offsets, String topic) {
+    public static boolean has(Map<TopicPartition, Long> offsets, String topic) {
         return offsets.keySet().stream().anyMatch(partition -> partition.topic().equals(topic));
     }
 
-    private List<Long> inOrder(Map<TopicPartition, Long> offsets, String topic) {
+    private static List<Long> inOrder(LogClient log, Map<TopicPartition, Long> offsets, String topic) {
         return partitions(log, topic)
                 .map(partition -> offsets.getOrDefault(partition, 0L))
                 .toList();
     }
 
-    static Stream<TopicPartition> partitions(LogClient log, String topic) {
+    public static Stream<TopicPartition> partitions(LogClient log, String topic) {
         return IntStream.range(0, log.partitionCount(topic)).mapToObj(number -> new TopicPartition(topic, number));
     }
 
     /** Returns the last stable offset of each partition. */
-    static List<Long> ends(LogClient log, String topic) {
+    public static List<Long> ends(LogClient log, String topic) {
         return partitions(log, topic).map(log::endOffset).toList();
     }
 
     /** Counts the records from some offsets to some ends. Their difference would include the transaction markers. */
-    static long count(LogClient log, String topic, Map<TopicPartition, Long> from, List<Long> ends) {
+    public static long count(LogClient log, String topic, Map<TopicPartition, Long> from, List<Long> ends) {
         LongAdder count = new LongAdder();
         new TopicScan(log, topic)
                 .read(

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  *
  * @param offsets the greatest committed offset of the applications, by {@code TOPIC-PARTITION}
  */
-record ClosedWindows(Map<String, Long> offsets) {
+public record ClosedWindows(Map<String, Long> offsets) {
     private static final RecordType<ClosedWindows> TYPE = RecordType.of("closed-windows", ClosedWindows.class);
 
     static void record(PartGraph graph, LogClient log) {
@@ -29,7 +29,7 @@ record ClosedWindows(Map<String, Long> offsets) {
     }
 
     /** Returns true if no record has been processed since the windows were closed. */
-    static boolean areClosedAt(Map<String, List<Long>> processed, PipelineRecords records) {
+    public static boolean areClosedAt(Map<String, List<Long>> processed, PipelineRecords records) {
         return records.get(TYPE, RecordType.SINGLE)
                 .filter(closed ->
                         processed.entrySet().stream().allMatch(each -> closed.isAt(each.getKey(), each.getValue())))

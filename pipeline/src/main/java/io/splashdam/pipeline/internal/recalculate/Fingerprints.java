@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Hashes the code and the settings that determine the results of each part. Used by one thread. */
-final class Fingerprints {
+public final class Fingerprints {
     /** The settings of applications that can change results. Functions can read all those that begin with {@code custom.}. */
     private static final Pattern OF_APPLICATIONS = Pattern.compile(
             "custom\\..*|default\\.(.*serde.*|timestamp\\.extractor)"
@@ -41,11 +41,11 @@ final class Fingerprints {
     private final PipelineDefinition definition;
     private final Map<String, String> byPart = new HashMap<>();
 
-    Fingerprints(PipelineDefinition definition) {
+    public Fingerprints(PipelineDefinition definition) {
         this.definition = definition;
     }
 
-    String of(Part part) {
+    public String of(Part part) {
         return byPart.computeIfAbsent(part.key(), key -> {
             if (part instanceof PipelineApplication application) {
                 return ofApplication(application);

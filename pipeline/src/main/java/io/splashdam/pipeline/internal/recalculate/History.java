@@ -16,13 +16,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /** Finds out which records a topic has lost. Reads the log, and changes nothing. */
-final class History {
+public final class History {
 
     private final InputTopic input;
     private final Cluster cluster;
     private final String topic;
 
-    History(InputTopic input) {
+    public History(InputTopic input) {
         this.input = input;
         this.cluster = input.cluster();
         this.topic = input.name();
@@ -48,7 +48,7 @@ final class History {
     }
 
     /** Describes the records that retention has deleted, or returns nothing if there are none. */
-    Optional<String> expired() {
+    public Optional<String> expired() {
         if (!hasExpired()) {
             return Optional.empty();
         }
@@ -67,6 +67,19 @@ final class History {
                         : "its records have expired");
     }
 
+    /**
+     * Returns for each partition the timestamp up to which records may have expired. It is that of the first remaining record, or
+     * {@link Long#MAX_VALUE} if none remains. It is {@link Long#MIN_VALUE} if the partition is complete.
+     */
+    public List<Long> expiredUpToMs() {
+        boolean hasExpired = hasExpired();
+        return cluster.offsets(topic, Start.BEGINNING).entrySet().stream()
+                .map(first -> hasExpired && first.getValue() > 0
+                        ? firstTimestampMs(first.getKey()).orElse(Long.MAX_VALUE)
+                        : Long.MIN_VALUE)
+                .toList();
+    }
+
     private OptionalLong firstTimestampMs(TopicPartition partition) {
         List<Long> found = new ArrayList<>();
         read(partition, found::isEmpty, found::add);
@@ -77,7 +90,7 @@ final class History {
      * Describes the updates that compaction may have removed, or returns nothing if there are none. A gap between offsets can
      * also be a transaction marker, so the answer errs on the side of a loss.
      */
-    Optional<String> compacted() {
+    public Optional<String> compacted() {
         if (cluster.logClient().partitionCount(topic) < 0 || !cluster.isCompacted(topic)) {
             return Optional.empty();
         }

@@ -6,6 +6,7 @@ import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.provenance.Provenance;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.task.Receiver;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
 import io.splashdam.streams.engine.log.LogAccessFailure;
@@ -79,6 +80,7 @@ record RenamedPipeline(Review review, StoredPipeline pipeline) {
                 source + " would write its records to topic " + topicOf(source) + " a second time, because pipeline "
                         + formerId + " has read the same input.\nIf this pipeline has been renamed, keep its id with "
                         + Remedy.setting("application.id", formerId)
-                        + ". To start from nothing, use another log or topic, or delete topic " + topicOf(source));
+                        + ". To start from nothing, use another log or topic, or delete topic " + topicOf(source)
+                        + ".\n" + PipelineRemedies.besideLiveVersion());
     }
 }

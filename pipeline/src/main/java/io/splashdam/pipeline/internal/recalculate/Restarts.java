@@ -152,9 +152,7 @@ final class Restarts {
 
     /** The last rows are enough for a join of tables, and for a table that has never changed. */
     private boolean needsUpdates(Part reader, String topic) {
-        if (reader instanceof PipelineApplication application
-                && (application.outline().globalInputs().contains(topic)
-                        || application.inputs().stream().allMatch(application.outline()::readsAsTable))) {
+        if (reader instanceof PipelineApplication application && application.needsOnlyLastRows(topic)) {
             return false;
         }
         boolean isUnchanged =

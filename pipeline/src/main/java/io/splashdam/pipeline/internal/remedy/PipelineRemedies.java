@@ -17,6 +17,9 @@ public final class PipelineRemedies {
     public static final Remedy RECALCULATE_ALL =
             command("recalculate", " --all", "`pipeline.recalculate(new RecalculateOptions().all())`");
 
+    /** Names the command that shows which results a change affects. */
+    public static final Remedy PREVIEW = command("preview", "", "`pipeline.preview()`");
+
     /** Names the setting with which each bounded run follows changes of the code. */
     public static final Remedy ON_CHANGE =
             new Remedy("recalculate.on.change=true", "recalculateOnChange()", "recalculateOnChange()");
@@ -72,6 +75,29 @@ public final class PipelineRemedies {
         return isService
                 ? command("serve", " --recalculate" + flags, call + " before `serve()`")
                 : command("recalculate", flags, call);
+    }
+
+    /** Names a preview that allows the obstacles with some names. */
+    public static Remedy preview(List<String> allowed) {
+        return command(
+                "preview",
+                listOption("--allow", allowed),
+                "`pipeline.preview(new PreviewOptions()" + calls("allow", allowed) + ")`");
+    }
+
+    /** Returns a sentence without a final period, for a user who has changed an id in order to try something out. */
+    public static String besideLiveVersion() {
+        return "To try a new version beside the live one, keep the live id, and use " + PREVIEW;
+    }
+
+    /** Names the option that says by which fields a preview compares a topic. */
+    public static Remedy previewKey(String topic) {
+        return flagOrJava("--key " + topic + "=FIELD,...", "PreviewOptions.key(" + literal(topic) + ", FIELD...)");
+    }
+
+    /** Names the option that chooses the directory of a preview. */
+    public static Remedy previewDirectory() {
+        return flagOrJava("--directory", "PreviewOptions.directory");
     }
 
     /** Names the recalculation that gives the targets of some sinks to this log. It has no form in Java. */

@@ -9,7 +9,7 @@ import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a multiset of records by their hashes, outside the heap if it is large. Used by one thread. */
-final class RecordBag implements AutoCloseable {
+public final class RecordBag implements AutoCloseable {
 
     private static final int ADDED = 0;
     private static final int TAKEN = 1;
@@ -23,7 +23,7 @@ final class RecordBag implements AutoCloseable {
     }
 
     /** Returns a hash of a key and a value. */
-    static long hash(byte @Nullable [] key, byte @Nullable [] value) {
+    public static long hash(byte @Nullable [] key, byte @Nullable [] value) {
         return (checksum(new CRC32C(), key, value) << Integer.SIZE) | checksum(new CRC32(), key, value);
     }
 
@@ -41,7 +41,7 @@ final class RecordBag implements AutoCloseable {
     }
 
     /** Adds a hash, and returns how often it has been added before. */
-    long add(long hash) {
+    public long add(long hash) {
         size++;
         return counts.increase(counts.add(Digest.of(hash, 0)), ADDED, 1) - 1;
     }
@@ -52,7 +52,7 @@ final class RecordBag implements AutoCloseable {
     }
 
     /** Removes one occurrence of a hash. Returns how often it has been taken before, or -1 if none is left. */
-    long take(long hash) {
+    public long take(long hash) {
         long slot = counts.find(Digest.of(hash, 0));
         if (slot == DigestTable.MISSING || counts.get(slot, TAKEN) == counts.get(slot, ADDED)) {
             return -1;
@@ -62,12 +62,12 @@ final class RecordBag implements AutoCloseable {
     }
 
     /** Returns the number of hashes that have been added. */
-    long size() {
+    public long size() {
         return size;
     }
 
     /** Returns the number of hashes that have not been taken. */
-    long left() {
+    public long left() {
         return size - taken;
     }
 

@@ -20,14 +20,14 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the keys, values and headers of many records in a temporary file. All of them are written before the first are read. Used by one thread. */
-final class RecordFile implements AutoCloseable {
+public final class RecordFile implements AutoCloseable {
 
     private final FileChannel file;
     private final DataOutputStream out;
     private final ByteArrayOutputStream entry = new ByteArrayOutputStream();
     private long size;
 
-    RecordFile() throws IOException {
+    public RecordFile() throws IOException {
         this.file = FileChannel.open(
                 Files.createTempFile("splashdam-records", null),
                 StandardOpenOption.READ,
@@ -37,7 +37,7 @@ final class RecordFile implements AutoCloseable {
     }
 
     /** Returns the position from which {@link #read} gets the key, the value and the headers of a record. */
-    long write(SourceRecord record) {
+    public long write(SourceRecord record) {
         try {
             entry.reset();
             var fields = new DataOutputStream(entry);
@@ -65,7 +65,7 @@ final class RecordFile implements AutoCloseable {
     }
 
     /** Returns a record in the place of another, with the key, the value and the headers that have been written. */
-    SourceRecord read(long position, SourceRecord place) {
+    public SourceRecord read(long position, SourceRecord place) {
         try {
             out.flush();
             ByteBuffer fields = bytesAt(

@@ -77,6 +77,23 @@ public final class BoundedReplay {
         }
     }
 
+    /**
+     * Starts the applications without any connector, lets them process the input before the ends, and closes the instance.
+     *
+     * @param whileWaiting is called often
+     */
+    public void processAlone(boolean closesWindows, Runnable whileWaiting) throws InterruptedException {
+        instance.leaveFailureToCaller();
+        instance.startApplications();
+        instance.awaitOpen();
+        process(closesWindows, () -> {
+            whileWaiting.run();
+            return false;
+        });
+        instance.close();
+        instance.expectCleanStop();
+    }
+
     /** Lets the sources of further topics copy their existing data, and limits these topics to what they have then. */
     public void addWholeTopics(Set<String> topics, boolean isEnding) throws InterruptedException {
         // A later row of these sources must not replace the boundaries of the replay.

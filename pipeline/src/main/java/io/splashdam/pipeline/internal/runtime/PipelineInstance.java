@@ -300,6 +300,14 @@ public final class PipelineInstance implements AutoCloseable {
                 parts.connectors().size() + parts.plugins().size());
     }
 
+    /** Starts only the applications, which stay paused until a replay gives them its times. All their topics must exist. */
+    void startApplications() {
+        apps.forEach(app -> app.replayTimes().await());
+        supervise(false);
+        apps.forEach(app -> app.streams().pause());
+        apps.forEach(app -> app.streams().start());
+    }
+
     private void supervise(boolean isService) {
         paused.setService(isService);
         for (int i = 0; i < apps.size(); i++) {

@@ -7,6 +7,7 @@ import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.provenance.Provenance;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.StartFailure;
@@ -49,7 +50,8 @@ record RenameCheck(PartGraph parts, LogClient logClient) {
                     String key = id.equals(parts.id()) ? "application.id" : each + ".application.id";
                     throw new StartFailure(each + " would start from the beginning as " + id + ", but application "
                             + earlier + " has read its input before; continue with " + Remedy.setting(key, earlier)
-                            + ", or calculate the results again with " + Remedy.RECALCULATE);
+                            + ", or calculate the results again with " + Remedy.RECALCULATE + ". "
+                            + PipelineRemedies.besideLiveVersion());
                 }
             }
         }

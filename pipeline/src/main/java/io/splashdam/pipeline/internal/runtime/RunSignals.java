@@ -16,7 +16,7 @@ public final class RunSignals {
         onChange();
     }
 
-    boolean isStopRequested() {
+    public boolean isStopRequested() {
         return isStopRequested;
     }
 

@@ -59,7 +59,20 @@ public final class SinkDecoder {
             ConnectSettings settings,
             Map<String, TopicWriters> writers,
             Map<String, ?> registrySettings) {
-        this.decoding = connector.decoding();
+        this(connector.decoding(), settings, writers, registrySettings);
+    }
+
+    /** Creates a decoder for {@link #withoutSchema}. */
+    public SinkDecoder(Map<String, ?> registrySettings) {
+        this(Decoding.VALUES, ConnectSettings.defaults(), Map.of(), registrySettings);
+    }
+
+    private SinkDecoder(
+            Decoding decoding,
+            ConnectSettings settings,
+            Map<String, TopicWriters> writers,
+            Map<String, ?> registrySettings) {
+        this.decoding = decoding;
         this.writers = writers;
         this.findClasses = topic -> new Classes(
                 writers.getOrDefault(topic, TopicWriters.NONE).keyTypes(settings.keyClass()),
@@ -121,6 +134,15 @@ public final class SinkDecoder {
             return key == null ? null : key(key, types).bytes();
         } catch (SerializationException | BadRowException e) {
             return null;
+        }
+    }
+
+    /** Returns the JSON of a key or value that has a known schema, and any other bytes unchanged. */
+    public byte[] withoutSchema(byte[] bytes) throws IOException {
+        try {
+            return hasSchema(bytes) ? row(bytes).getBytes(UTF_8) : bytes;
+        } catch (SerializationException e) {
+            return bytes;
         }
     }
 

@@ -177,6 +177,13 @@ public final class SourceOffsets {
         });
     }
 
+    /** Records the end of all snapshots, in a copy of the records whose sources do not run. */
+    public static void endSnapshots(PipelineRecords records) {
+        Metadata stored = records.read();
+        stored.update(SNAPSHOT, stored.all(SNAPSHOT).keySet(), (source, snapshot) -> snapshot.ended())
+                .write();
+    }
+
     /** Also forgets that the source has copied later rows. */
     private static Metadata replaceOffsets(String source, Map<String, String> next, Metadata stored) {
         offsetsOf(source, stored)

@@ -80,7 +80,7 @@ public final class Withdrawal {
      * Returns the offsets that a sink does not write. A sink that upserts needs the corrections. It also needs the
      * copies of unread records, because compaction may have removed their originals.
      */
-    Map<TopicPartition, OffsetRanges> skipped(
+    public Map<TopicPartition, OffsetRanges> skipped(
             List<TopicPartition> partitions, Map<String, String> topicIds, boolean upserts) {
         Map<TopicPartition, OffsetRanges> skipped = new HashMap<>();
         for (TopicPartition partition : partitions) {

@@ -360,6 +360,12 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public ChangelogReader entries(String topic, int partition) {
+        return new KafkaChangelog(
+                settings, admin, topic, partition, new Config(List.of()), InstantSource.system(), false);
+    }
+
+    @Override
     public ChangelogReader sample(String topic, int partition) {
         return new KafkaChangelog(
                 settings, admin, topic, partition, new Config(List.of()), InstantSource.system(), true);

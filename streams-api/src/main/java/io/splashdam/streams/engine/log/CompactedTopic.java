@@ -101,7 +101,7 @@ public final class CompactedTopic {
     public static Map<String, String> read(LogClient logClient, String topic, int partition) {
         Map<String, String> values = new LinkedHashMap<>();
         forEach(
-                logClient.changelog(topic, partition),
+                logClient.entries(topic, partition),
                 0,
                 (timestampMs, key, keyAt, keyLength, value, valueAt, valueLength) -> {
                     String name = new String(key, keyAt, keyLength, StandardCharsets.UTF_8);

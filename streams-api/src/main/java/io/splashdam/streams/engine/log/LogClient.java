@@ -219,6 +219,11 @@ public interface LogClient extends LogConnection {
     /** Opens a partition of a changelog for reading. */
     ChangelogReader changelog(String topic, int partition);
 
+    /** Opens a partition like {@link #changelog}, for a reader that does not need the settings of the topic, and may lack that permission. */
+    default ChangelogReader entries(String topic, int partition) {
+        return changelog(topic, partition);
+    }
+
     /** Opens a partition like {@link #changelog}, for records that are not processed. No interceptor sees them. */
     default ChangelogReader sample(String topic, int partition) {
         return changelog(topic, partition);
@@ -272,6 +277,14 @@ public interface LogClient extends LogConnection {
         /** Returns a logical time that the unread records of an ordered input do not precede. */
         public long reachedMs() {
             return MergeState.reachedBy(CommitMetadata.decode(metadata)).timeMs();
+        }
+
+        /** Returns the {@link #partitionTimeMs} if the windows behind an inserted exchange waited for this partition at the commit. */
+        public OptionalLong awaitedMs() {
+            CommitMetadata decoded = CommitMetadata.decode(metadata);
+            return InputHold.isAwaited(decoded) && decoded.partitionTimeMs() >= 0
+                    ? OptionalLong.of(decoded.partitionTimeMs())
+                    : OptionalLong.empty();
         }
 
         /** Returns the event time that arriving records held at the commit, if any. */

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
@@ -224,6 +225,62 @@ public final class RecordPaths {
                         .noneMatch(node -> node.is(own -> own.operator().isCustom()));
     }
 
+    // ---------------------------------------------------------------- how a topic is written
+
+    /** Says what the records of an output are. */
+    public enum Output {
+        /** Each record counts. */
+        EVENTS,
+        /** The records are updates of a table, of which a cache may have merged any number. */
+        UPDATES,
+        /** The same, but their keys may not be those of the table. */
+        UPDATES_WITH_NEW_KEYS
+    }
+
+    /** Returns what the applications write to a topic. A filter gets each update of a table, so its results are events. */
+    public Output outputTo(String topic) {
+        Set<Node> last = before(sinks(topic), Node::forwardsEachRecord);
+        List<Node> tables = last.stream()
+                .filter(each -> OperatorKind.TO_STREAM.is(each.node))
+                .toList();
+        if (tables.isEmpty()) {
+            return Output.EVENTS;
+        }
+        if (last.stream().noneMatch(Node::mapsKeys)) {
+            return Output.UPDATES;
+        }
+        return hasFinalResults(tables) ? Output.EVENTS : Output.UPDATES_WITH_NEW_KEYS;
+    }
+
+    /** Returns true if a result in a topic may wait until event time has advanced, as that of a timer or a closed window does. */
+    public boolean waitsForEventTime(String topic) {
+        return before(sinks(topic), any -> true).stream()
+                .anyMatch(node -> node.releasesByEventTime()
+                        || node.is(own -> own.operator().isCustom()));
+    }
+
+    /** Returns true if the last operators with state before some nodes emit each row only once. */
+    private boolean hasFinalResults(List<Node> last) {
+        return before(last.stream(), node -> !node.hasState()).stream()
+                .filter(Node::hasState)
+                .allMatch(each -> each.releasesByEventTime() && !OperatorKind.SUPPRESS_BY_TIME.is(each.node));
+    }
+
+    private Stream<Node> sinks(String topic) {
+        return nodes.stream()
+                .filter(each ->
+                        each.node instanceof SinkNode sink && sink.topic().equals(topic));
+    }
+
+    /** Returns some nodes, and those before them up to and including the first ones that are not passed. */
+    private Set<Node> before(Stream<Node> last, Predicate<Node> isPassed) {
+        return Reachable.from(
+                last.toList(),
+                node -> isPassed.test(node)
+                        ? nodes.stream().filter(other -> other.children.contains(node) || other.joins.contains(node))
+                        : Stream.empty());
+    }
+
     private Stream<Node> sources(String topic) {
         return nodes.stream().filter(node -> node.topics().contains(topic));
     }
@@ -324,6 +381,22 @@ public final class RecordPaths {
         boolean keepsRowsApart() {
             return !is(processor ->
                     !KEEPING_ROWS_APART.contains(processor.operator().kind()));
+        }
+
+        boolean forwardsEachRecord() {
+            return !(node instanceof ProcessorNode)
+                    || OperatorKind.PASS.is(node)
+                    || OperatorKind.MAP_VALUES.is(node)
+                    || mapsKeys();
+        }
+
+        boolean mapsKeys() {
+            return OperatorKind.SELECT_KEY.is(node) || OperatorKind.MAP.is(node);
+        }
+
+        boolean releasesByEventTime() {
+            return is(processor -> processor.stores().stream()
+                    .anyMatch(store -> app.topology.storeSerdes(store).release() == StoreSerdes.Release.BY_EVENT_TIME));
         }
 
         boolean hasWindows() {

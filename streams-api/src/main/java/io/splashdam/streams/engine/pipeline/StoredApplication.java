@@ -332,18 +332,21 @@ public record StoredApplication(LogClient logClient, String id) {
         mark(entries);
     }
 
+    /** Sets the time of the newest {@linkplain #processed processed} record of a topic. */
+    public void setReachedMs(String topic, long timeMs) {
+        mark(Map.of(ResetMarker.REACHED + topic, Long.toString(timeMs)));
+    }
+
     private void mark(Map<String, String> entries) {
         String topic = ResetMarker.topicOf(id);
         logClient.createTopicIfAbsent(topic, 1, Map.of("cleanup.policy", "compact"));
         CompactedTopic.append(logClient, topic, 0, entries, System.currentTimeMillis());
     }
 
-    /** Returns what {@link ApplicationClock#repeat} needs after a reset. It is empty without timers. */
-    public Map<String, Long> contributionOfClock() {
+    /** Returns what {@link ApplicationClock#repeat} needs to repeat some of the application's commits. It is empty without timers. */
+    public Map<String, Long> contributionOfClock(Map<TopicPartition, Commit> latest) {
         Map<TopicPartition, CommitMetadata> commits = new HashMap<>();
-        logClient
-                .latestCommits(id)
-                .forEach((input, commit) -> commits.put(input, CommitMetadata.decode(commit.metadata())));
+        latest.forEach((input, commit) -> commits.put(input, CommitMetadata.decode(commit.metadata())));
         return ApplicationClock.contributionIn(commits, definitions().keySet());
     }
 }

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.ChangedKeys;
 import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.plan.TaskLimit;
+import io.splashdam.streams.engine.plan.order.InputWait;
 import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.InheritedSerde;
@@ -31,6 +32,7 @@ import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -208,6 +210,18 @@ public final class TopologyOutline {
     /** Returns true if windows or buffers can stay open at the end of a run. The period of a deduplication holds no results. */
     public boolean canLeaveWindowsOpen() {
         return nodes().filter(node -> !OperatorKind.DEDUPLICATE.is(node)).anyMatch(new Upstream(topology)::hasWindows);
+    }
+
+    /** Returns for how long an arriving record delays the results that event time releases, unless it is late. */
+    public Duration waitForLateRecords() {
+        long waitMs = new AppSettings(config).number("late.records.wait.ms");
+        return Duration.ofMillis(
+                waitMs == InputWait.AUTOMATIC ? InputWait.SHORT_MS : Math.min(waitMs, InputWait.LONG_MS));
+    }
+
+    /** Returns the ids in {@code upstream.applications}. */
+    public List<String> upstreamApplications() {
+        return new AppSettings(config).list("upstream.applications");
     }
 
     /** Returns true if an operator delays records. */

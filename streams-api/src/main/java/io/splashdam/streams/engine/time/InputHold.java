@@ -113,7 +113,7 @@ public final class InputHold {
         scannedOffset = offset;
         newestMs = committed.partitionTimeMs();
         arrivals.resume(newestMs, committedMs(committed));
-        isCommittedAsAwaited = committed.emittedMs().containsKey(AWAITED);
+        isCommittedAsAwaited = isAwaited(committed);
         continuesHold = wait.hasProducers()
                 && (isCommittedAsAwaited || committed.emittedMs().containsKey(ARRIVED));
     }
@@ -127,6 +127,11 @@ public final class InputHold {
     /** Returns the time that arriving records held at a commit, or {@link HeldTimes#NOTHING}. */
     public static long committedMs(CommitMetadata committed) {
         return committed.emittedMs().getOrDefault(ARRIVED, NOTHING);
+    }
+
+    /** Returns true if a partition held its newest time at a commit. */
+    public static boolean isAwaited(CommitMetadata committed) {
+        return committed.emittedMs().containsKey(AWAITED);
     }
 
     /** Sets a time that is held even if the input ends, or {@link HeldTimes#NOTHING}. */

@@ -1,0 +1,99 @@
+package io.splashdam.pipeline;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says how the results of a pipeline's present code, the <i>candidate</i>, differ from the live results. Its text is the report of
+ * {@code splashdam preview}. Immutable.
+ *
+ * @param topics the topics that the applications write, by name
+ * @param notes sentences about differences that need not come from the edit, and about results that are not compared
+ * @param replayed the records that the applications have read in this preview
+ * @param isCatchUp true if this preview has continued an earlier one of the same code
+ */
+public record Preview(List<Topic> topics, List<String> notes, long replayed, boolean isCatchUp) {
+    /**
+     * Describes the comparison of one topic.
+     *
+     * @param isByKey true if the last value of each key is compared. Otherwise each record is an event, and their order does not count
+     * @param keyFields the fields of a value that are its key; empty for the key of the record
+     * @param fields the fields of JSON values that have changed, with the most frequent one first
+     * @param examples up to three differences of each kind
+     */
+    public record Topic(
+            String name,
+            boolean isByKey,
+            List<String> keyFields,
+            Counts counts,
+            List<Field> fields,
+            List<Change> examples) {}
+
+    /**
+     * Counts the keys or the events of a topic.
+     *
+     * @param changed the keys with another value. A changed event counts as one that is gone and one that is added
+     * @param added what only the candidate has
+     * @param gone what only the live version has
+     * @param unsettled what the live version has written around the end of the replayed input. It is no difference
+     * @param expired what only the candidate has, from a time whose live results have expired. It is no difference
+     */
+    public record Counts(
+            long live, long candidate, long same, long changed, long added, long gone, long unsettled, long expired) {
+        /** Returns the number of changed, added and gone results. */
+        public long differences() {
+            return changed + added + gone;
+        }
+    }
+
+    /** Counts the keys in whose values a field has changed. A nested field has a name such as {@code address.city}. */
+    public record Field(String name, long changed) {}
+
+    /** Distinguishes the differences. */
+    public enum Kind {
+        /** Both versions have the key, with different values. */
+        CHANGED,
+        /** Only the candidate has the result. */
+        NEW,
+        /** Only the live version has the result. */
+        GONE
+    }
+
+    /**
+     * Describes one difference. Keys and values are texts or JSON, or else hexadecimal digits after {@code 0x}.
+     *
+     * @param live the live value, or null if there is none. The same applies to {@code candidate}
+     * @param fields the changed fields, if both values are JSON objects
+     */
+    public record Change(
+            String topic,
+            Kind kind,
+            @Nullable String key,
+            @Nullable String live,
+            @Nullable String candidate,
+            List<FieldChange> fields) {}
+
+    /** Holds both values of a changed field. A text is in quotes, and the value of a missing field is null. */
+    public record FieldChange(
+            String name, @Nullable String live, @Nullable String candidate) {}
+
+    /** Returns true if any result is changed, new or gone. */
+    public boolean hasDifferences() {
+        return topics.stream().anyMatch(topic -> topic.counts().differences() > 0);
+    }
+
+    /** Returns the topic with this name, or throws an {@link IllegalArgumentException}. */
+    public Topic topic(String name) {
+        return topics.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() ->
+                        new IllegalArgumentException("there is no topic " + name + " with results; expected one of "
+                                + topics.stream().map(Topic::name).toList()));
+    }
+
+    @Override
+    public String toString() {
+        return PreviewText.of(this);
+    }
+}

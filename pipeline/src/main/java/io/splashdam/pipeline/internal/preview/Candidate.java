@@ -1,0 +1,187 @@
+package io.splashdam.pipeline.internal.preview;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.ClusterImage;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
+import io.splashdam.pipeline.internal.move.Progress;
+import io.splashdam.pipeline.internal.provenance.Provenance;
+import io.splashdam.pipeline.internal.recalculate.Chain;
+import io.splashdam.pipeline.internal.recalculate.Commits;
+import io.splashdam.pipeline.internal.recalculate.Fingerprints;
+import io.splashdam.pipeline.internal.reread.InputTopic;
+import io.splashdam.pipeline.internal.reset.Cluster;
+import io.splashdam.pipeline.internal.runtime.BoundedReplay;
+import io.splashdam.pipeline.internal.runtime.PipelineInstance;
+import io.splashdam.schemas.client.RegistryClient;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the new code on an embedded broker of its own, which no client can reach. Used by one thread. */
+final class Candidate implements AutoCloseable {
+    /** A crash discards the log, and the live log has checked the sizes of the input. */
+    private static final Map<String, String> BROKER_SETTINGS = Map.of(
+            "durability",
+            "os",
+            "log.retention.ms",
+            "-1",
+            "message.max.bytes",
+            String.valueOf(16 << 20),
+            "console.listener",
+            "off");
+
+    private static final long PROGRESS_INTERVAL_NS = 1_000_000_000;
+
+    private final PreviewDirectory directory;
+    private final PreviewPlan plan;
+    private final Cut cut;
+    private final Watch watch;
+    private final PipelineDefinition definition;
+    private final Splashdam broker;
+    private final LogClient local;
+    private final boolean continues;
+
+    /** Says what the log has been calculated from. It is empty if no later preview may continue the log. */
+    private final String origin;
+
+    private boolean isPrepared;
+    private long reportedNs = System.nanoTime();
+
+    /** Opens the log of an earlier preview if this one can continue it, and otherwise an empty log. */
+    Candidate(PreviewDirectory directory, PreviewPlan plan, Cut cut, LogClient live, Watch watch, boolean startsAgain)
+            throws IOException {
+        this.directory = directory;
+        this.plan = plan;
+        this.cut = cut;
+        this.watch = watch;
+        this.definition = CandidateDefinition.of(plan, live, directory.path().resolve("streams"));
+        this.origin = origin(plan, cut, live);
+        Map<String, String> settings = new HashMap<>(BROKER_SETTINGS);
+        if (LogCopier.hasSchemasInLog(plan, live)) {
+            settings.put("schemas.listener", "127.0.0.1:0");
+        }
+        boolean isSame = directory.takeOrigin().equals(origin) && !origin.isEmpty() && !startsAgain;
+        Splashdam earlier = isSame ? openUnlessAhead(settings) : null;
+        if (earlier == null) {
+            directory.empty();
+        }
+        this.continues = earlier != null;
+        this.broker = earlier != null ? earlier : Splashdam.open(directory.path(), settings);
+        this.local = Embedded.on(broker).unwrap(LogClient.class);
+    }
+
+    private static String origin(PreviewPlan plan, Cut cut, LogClient live) {
+        var fingerprints = new Fingerprints(plan.definition());
+        List<String> lines = new ArrayList<>(List.of("log " + live.logId()));
+        for (Part part : plan.definition().graph().parts(part -> !part.isSink())) {
+            if (fingerprints.of(part).equals(Provenance.UNKNOWN)) {
+                return "";
+            }
+            lines.add(part.key() + " " + fingerprints.of(part));
+        }
+        for (String topic : plan.inputs()) {
+            List<Long> start = new InputTopic(new Cluster(live), plan.graph().id(), topic).historyStart();
+            lines.add("input " + topic + " " + live.topicId(topic) + " " + live.partitionCount(topic) + " " + start);
+        }
+        lines.add("results " + plan.resultNames(any -> true));
+        if (LogCopier.hasSchemasInLog(plan, live)) {
+            // Both registries would give the next id to different schemas.
+            lines.add("schemas " + Chain.ends(live, ClusterImage.SCHEMAS_TOPIC));
+        }
+        if (cut.closesWindows()) {
+            lines.add("closed " + cut.inputs());
+        }
+        return String.join("\n", lines) + "\n";
+    }
+
+    /** The live version goes back in a rollback and in a recalculation. */
+    private @Nullable Splashdam openUnlessAhead(Map<String, String> settings) {
+        Splashdam opened = Splashdam.open(directory.path(), settings);
+        LogClient log = Embedded.on(opened).unwrap(LogClient.class);
+        boolean isAhead = cut.inputs().entrySet().stream()
+                .anyMatch(input -> Chain.partitions(log, input.getKey())
+                        .anyMatch(partition ->
+                                log.endOffset(partition) > input.getValue().get(partition.partition())));
+        if (isAhead) {
+            opened.close();
+        }
+        return isAhead ? null : opened;
+    }
+
+    /** Returns true if this preview only catches up. */
+    boolean continues() {
+        return continues;
+    }
+
+    LogClient log() {
+        return local;
+    }
+
+    /** Returns the settings of the registry that has the schemas of both versions. They are empty if there is none. */
+    Map<String, ?> registrySettings() {
+        return definition.graph().applications().stream()
+                .<Map<String, ?>>map(each -> each.config().originals())
+                .filter(settings -> settings.containsKey(RegistryClient.URL))
+                .findFirst()
+                .orElseGet(Objects.requireNonNull(local.host())::registrySettings);
+    }
+
+    void copyInput(LogClient live) {
+        var copier = new LogCopier(plan, cut, live, local, watch);
+        if (!continues) {
+            copier.begin(definition);
+        }
+        isPrepared = true;
+        copier.catchUp();
+    }
+
+    /** Processes the input up to the cut, and returns what the applications have done. */
+    PipelineSummary replay() throws InterruptedException {
+        Progress progress = watch.begin(continues ? "catching up" : "replaying");
+        try (var instance = new PipelineInstance(definition, local, watch.signals())) {
+            var replay = new BoundedReplay(instance, Set.copyOf(plan.applicationIds()), cut.inputs(), cut.heldMs());
+            instance.apps().forEach(app -> app.repeatClock(cut.clocks().getOrDefault(app.id(), Map.of())));
+            replay.processAlone(cut.closesWindows(), () -> report(progress));
+            return instance.summary();
+        } catch (PipelineException e) {
+            if (e.reason() != PipelineException.Reason.FAILED) {
+                throw e;
+            }
+            throw new PipelineException(e.reason(), "the candidate has failed: " + e.getMessage(), e.getCause());
+        }
+    }
+
+    private void report(Progress progress) {
+        if (System.nanoTime() - reportedNs >= PROGRESS_INTERVAL_NS) {
+            reportedNs = System.nanoTime();
+            Map<TopicPartition, Long> offsets =
+                    Commits.read(local, plan.applicationIds()).greatest();
+            offsets.keySet().removeIf(partition -> !plan.inputs().contains(partition.topic()));
+            long total = cut.inputs().entrySet().stream()
+                    .filter(input -> Chain.has(offsets, input.getKey()))
+                    .mapToLong(input -> Results.sum(input.getValue()))
+                    .sum();
+            progress.onReached(Results.sum(offsets.values()), total, "records");
+        }
+    }
+
+    /** Closes the log. A later preview continues it, also if this one has been stopped or has failed at a record. */
+    @Override
+    public void close() throws IOException {
+        broker.close();
+        if (isPrepared) {
+            directory.keep(origin);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.splashdam.pipeline.internal.recalculate;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Holds the latest commits of some applications, and derives from them what a replay has to repeat. The offsets and the times of an
+ * application belong together, even if it is running. Immutable.
+ *
+ * @param byApplication has an entry for each id, which is empty if the application has never committed
+ */
+public record Commits(Map<String, Map<TopicPartition, Commit>> byApplication) {
+    public static Commits read(LogClient log, Collection<String> applicationIds) {
+        Map<String, Map<TopicPartition, Commit>> all = new TreeMap<>();
+        applicationIds.forEach(id -> all.put(id, log.latestCommits(id)));
+        return new Commits(all);
+    }
+
+    /** Returns the greatest offset of each partition. */
+    public Map<TopicPartition, Long> greatest() {
+        Map<TopicPartition, Long> greatest = new HashMap<>();
+        all().forEach(each -> greatest.merge(each.getKey(), each.getValue().offset(), Math::max));
+        return greatest;
+    }
+
+    /** Returns the least of some times in the commits, by topic. */
+    public Map<String, Long> leastMs(Function<Commit, OptionalLong> time) {
+        Map<String, Long> leastMs = new TreeMap<>();
+        all().forEach(each -> time.apply(each.getValue())
+                .ifPresent(timeMs -> leastMs.merge(each.getKey().topic(), timeMs, Math::min)));
+        return leastMs;
+    }
+
+    /** Returns how far the wall clock has advanced the timers, by application id. */
+    public Map<String, Map<String, Long>> clocks(LogClient log) {
+        Map<String, Map<String, Long>> clocks = new TreeMap<>();
+        byApplication.forEach(
+                (id, commits) -> clocks.put(id, new StoredApplication(log, id).contributionOfClock(commits)));
+        return clocks;
+    }
+
+    private Stream<Map.Entry<TopicPartition, Commit>> all() {
+        return byApplication.values().stream().flatMap(commits -> commits.entrySet().stream());
+    }
+}

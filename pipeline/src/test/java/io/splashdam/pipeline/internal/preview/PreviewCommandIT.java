@@ -1,0 +1,114 @@
+package io.splashdam.pipeline.internal.preview;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.internal.preview.Invoices.Rule;
+import io.splashdam.shell.Json;
+import io.splashdam.streams.embedded.Embedded;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses the command as a program has it, on a data directory whose service is running, and then stopped. */
+@Timeout(120)
+class PreviewCommandIT {
+    @TempDir
+    Path temp;
+
+    private record Output(int exitCode, String out, String err) {}
+
+    @Test
+    void aProgramShowsAndProvesItsDifferences() throws Exception {
+        List<String> expected;
+        try (Splashdam broker = Splashdam.open(temp.resolve("data"));
+                var invoices = new Invoices(broker.listen(0));
+                Pipeline live = Rule.LIVE.pipeline().build(Embedded.on(broker))) {
+            live.serve();
+            invoices.write(10);
+            assertThat(live.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+            expected = invoices.differences();
+
+            Output same = preview(Rule.LIVE, "--expect-same", "-o", "json");
+
+            assertThat(same.exitCode).as(same.err).isZero();
+            assertThat(same.err).contains("copying invoices", "replaying", "comparing scores");
+            assertThat(Json.read(same.out).at("/topics/1/counts/same").asLong()).isEqualTo(invoices.count("live"));
+        }
+
+        Path file = temp.resolve("differences.jsonl");
+        Output changed = preview(Rule.CHANGED, "--expect-same", "--differences", file.toString());
+
+        assertThat(changed.exitCode).as(changed.err).isOne();
+        assertThat(changed.err).contains("expected the same results, but found " + expected.size() + " differences");
+        assertThat(changed.out)
+                .startsWith("TOPIC   COMPARED  LIVE  CANDIDATE  SAME  CHANGED  NEW  GONE\n")
+                .contains("scores, changed fields: risk (")
+                .containsPattern("scores, changed: c\\d+  .*risk \\d+ -> \\d+\n");
+        assertThat(linesOf(file)).containsExactlyInAnyOrderElementsOf(expected);
+
+        assertThat(execute(
+                                Rule.CHANGED,
+                                "plan",
+                                "--embedded",
+                                temp.resolve("data").toString())
+                        .out)
+                .contains("To see first which results would change, use this program's `preview`.");
+        assertThat(preview(Rule.CHANGED, "--key", "alarms=number").err)
+                .contains(
+                        "--key alarms=FIELD,...: expected one of the topics with results, which are [alerts, scores]");
+        Output onPreview = execute(
+                Rule.CHANGED, "run", "--embedded", temp.resolve("preview").toString(), "--set", "console=off");
+        assertThat(onPreview.exitCode).isEqualTo(5);
+        assertThat(onPreview.err).contains("this is the log of a preview");
+    }
+
+    private static List<String> linesOf(Path file) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String line : Files.readAllLines(file)) {
+            JsonNode change = Json.read(line);
+            lines.add(String.join(
+                    " ",
+                    change.get("topic").asText(),
+                    change.get("kind").asText(),
+                    change.get("key").asText(),
+                    risk(change.get("live")),
+                    risk(change.get("candidate"))));
+        }
+        return lines;
+    }
+
+    private static String risk(JsonNode value) throws IOException {
+        return value.isNull() ? "-" : Json.read(value.asText()).path("risk").asText("-");
+    }
+
+    private Output preview(Rule rule, String... options) {
+        List<String> words = new ArrayList<>(List.of(
+                "preview",
+                "--embedded",
+                temp.resolve("data").toString(),
+                "--directory",
+                temp.resolve("preview").toString()));
+        words.addAll(List.of(options));
+        return execute(rule, words.toArray(String[]::new));
+    }
+
+    private static Output execute(Rule rule, String... words) {
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+        int exitCode =
+                rule.pipeline().execute(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), words);
+        return new Output(exitCode, out.toString(UTF_8), err.toString(UTF_8));
+    }
+}

@@ -1,0 +1,386 @@
+package io.splashdam.pipeline.internal.preview;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.Preview;
+import io.splashdam.pipeline.Preview.Counts;
+import io.splashdam.pipeline.PreviewOptions;
+import io.splashdam.pipeline.RunOptions;
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
+import io.splashdam.pipeline.connector.Sink;
+import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.reset.Cluster;
+import io.splashdam.pipeline.internal.reset.SavedStateFixture;
+import io.splashdam.schemas.serde.SchemaSerdes;
+import io.splashdam.streams.KeyValue;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.Suppressed;
+import io.splashdam.streams.kstream.TimeWindows;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaBuilder;
+import org.apache.avro.generic.GenericData;
+import org.apache.avro.generic.GenericRecord;
+import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Test;
+
+/** Previews small edits of stopped pipelines. The fixture writes each value for {@link #KEYS} keys. */
+class PreviewIT extends SavedStateFixture {
+    private static final long HOUR_MS = 3_600_000;
+
+    private Preview preview(PipelineBuilder candidate) throws InterruptedException {
+        return preview(candidate, new PreviewOptions());
+    }
+
+    private Preview preview(PipelineBuilder candidate, PreviewOptions options) throws InterruptedException {
+        try (Pipeline pipeline = candidate.build(Embedded.on(broker))) {
+            return pipeline.preview(options.directory(temp.resolve("preview")));
+        }
+    }
+
+    private void process(PipelineBuilder live, String value, long timeMs) throws InterruptedException {
+        write(value, timeMs);
+        process(live, new RunOptions());
+    }
+
+    private void process(PipelineBuilder live, RunOptions options) throws InterruptedException {
+        try (Pipeline pipeline = live.build(Embedded.on(broker))) {
+            pipeline.run(options);
+        }
+    }
+
+    private LogClient log() {
+        return Embedded.on(broker).unwrap(LogClient.class);
+    }
+
+    private PipelineBuilder concatenation() {
+        return pipeline(builder -> concat(in(builder)));
+    }
+
+    private PipelineBuilder inUpperCase() {
+        return pipeline(builder -> concat(in(builder).mapValues(value -> value.toUpperCase(Locale.ROOT))));
+    }
+
+    private static Counts same(long count) {
+        return new Counts(count, count, count, 0, 0, 0, 0, 0);
+    }
+
+    @Test
+    void itEndsAtTheProcessedInputAndTouchesNeitherTheLogNorAConnector() throws Exception {
+        process(concatenation(), "a", 1);
+        write("unread", 2);
+        Supplier<Object> content = () -> List.of(
+                log().topics().stream()
+                        .map(topic -> topic + new Cluster(log()).ends(topic))
+                        .toList(),
+                log().latestCommits("p-a"));
+        Object before = content.get();
+
+        Preview preview = preview(inUpperCase().sink("out", new UnreachableTable(List.of())));
+
+        assertThat(preview.topic("out").counts()).isEqualTo(new Counts(KEYS, KEYS, 0, KEYS, 0, 0, 0, 0));
+        assertThat(preview.toString()).contains("out, changed: k0  a -> A\n");
+        assertThat(content.get()).isEqualTo(before);
+    }
+
+    private record UnreachableTable(List<String> key) implements KeyedSinkConnector {
+        @Override
+        public Sink open(Context context) {
+            throw new AssertionError("the sink has been opened");
+        }
+
+        @Override
+        public Optional<List<String>> keyFields() {
+            throw new AssertionError("the target has been asked");
+        }
+
+        @Override
+        public Optional<List<String>> declaredKeyFields() {
+            return Optional.of(key);
+        }
+    }
+
+    @Test
+    void onlyTheSameCodeCatchesUp() throws Exception {
+        process(concatenation(), "a", 1);
+        assertThat(preview(inUpperCase()).isCatchUp()).isFalse();
+        process(concatenation(), "b", 2);
+
+        Preview later = preview(inUpperCase());
+        Preview other = preview(concatenation());
+
+        assertThat(later.replayed()).isEqualTo(KEYS);
+        assertThat(later.toString()).contains("k0  ab -> AB");
+        assertThat(other.replayed()).isEqualTo(2 * KEYS);
+        assertThat(other.topic("out").counts()).isEqualTo(same(KEYS));
+        assertThat(preview(concatenation(), new PreviewOptions().all()).replayed())
+                .isEqualTo(2 * KEYS);
+    }
+
+    @Test
+    void undoneResultsDoNotCountAndARollbackEndsTheCatchingUp() throws Exception {
+        Supplier<PipelineBuilder> copy =
+                () -> pipeline(builder -> in(builder).to("out")).sink("out", context -> (records, offsets) -> {});
+        process(copy.get(), "a", 1);
+        call(copy.get(), pipeline -> pipeline.savepoint(temp.resolve("savepoint")));
+        process(copy.get(), "b", 2);
+        assertThat(preview(copy.get()).topic("out").counts()).isEqualTo(same(2 * KEYS));
+        call(copy.get(), pipeline -> pipeline.rollback(temp.resolve("savepoint")));
+
+        Preview preview = preview(copy.get());
+
+        assertThat(preview.isCatchUp()).isFalse();
+        assertThat(preview.topic("out").counts()).isEqualTo(same(KEYS));
+    }
+
+    /** By their timestamps, all events would precede all rows. */
+    @Test
+    void eachEventMeetsTheRowThatItHasMetInTheLiveVersion() throws Exception {
+        var rate = new AtomicReference<String>();
+        SourceConnector rates = context -> (output, maxBytes) -> {
+            if (rate.getAndSet(null) instanceof String next) {
+                output.add(
+                        "table",
+                        new SourceRecord(
+                                -1, System.currentTimeMillis(), "k0".getBytes(UTF_8), next.getBytes(UTF_8), List.of()));
+            }
+            return false;
+        };
+        PipelineBuilder joined = pipeline(builder -> builder.stream(
+                                "in",
+                                Consumed.with(TEXT, TEXT)
+                                        .withTimestampExtractor((record, timeMs) -> record.timestamp()))
+                        .join(builder.<String, String>table("rates"), String::concat)
+                        .to("out"))
+                .source("rates", rates);
+        for (int run = 1; run <= 3; run++) {
+            rate.set("@" + run);
+            process(joined, new RunOptions());
+            process(joined, "e" + run, run * HOUR_MS);
+            if (run > 1) {
+                assertThat(preview(joined).topic("out").counts()).isEqualTo(same(run));
+            }
+        }
+        assertThat(values("out")).containsExactly("e1@1", "e2@2", "e3@3");
+    }
+
+    private PipelineBuilder hourly(boolean isFinal, int factor) {
+        return pipeline(builder -> {
+            var counts = in(builder)
+                    .groupByKey()
+                    .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
+                    .count();
+            (isFinal ? counts.suppress(Suppressed.untilWindowCloses(Suppressed.BufferConfig.unbounded())) : counts)
+                    .toStream()
+                    .map((window, count) -> KeyValue.pair(
+                            window.key(),
+                            "{\"user\":\"%s\",\"hour\":%d,\"sum\":{\"clicks\":%d}}"
+                                    .formatted(window.key(), window.window().start() / HOUR_MS, factor * count)))
+                    .to("out", Produced.with(TEXT, TEXT));
+        });
+    }
+
+    @Test
+    void windowsCloseOnlyWhereTheLiveVersionHasClosedThem() throws Exception {
+        write("a", 0);
+        process(hourly(true, 1), "b", HOUR_MS);
+        assertThat(preview(hourly(true, 1)).topic("out").counts()).isEqualTo(same(KEYS));
+
+        process(hourly(true, 1), new RunOptions().closeWindows());
+
+        assertThat(preview(hourly(true, 1)).topic("out").counts()).isEqualTo(same(2 * KEYS));
+    }
+
+    @Test
+    void aSinkOrTheUserNamesTheKeyOfARow() throws Exception {
+        write("a", 0);
+        process(hourly(false, 1), "b", HOUR_MS);
+        var allChanged = new Counts(2 * KEYS, 2 * KEYS, 0, 2 * KEYS, 0, 0, 0, 0);
+
+        Preview unnamed = preview(hourly(false, 2));
+        Preview byUser = preview(hourly(false, 2), new PreviewOptions().key("out", "user", "hour"));
+        Preview bySink = preview(hourly(false, 2).sink("out", new UnreachableTable(List.of("user", "hour"))));
+        Preview misspelled = preview(hourly(false, 2), new PreviewOptions().key("out", "usr"));
+
+        assertThat(unnamed.notes()).singleElement().asString().contains("PreviewOptions.key(\"out\", FIELD...)");
+        assertThat(byUser.topic("out").counts()).isEqualTo(allChanged);
+        assertThat(byUser.toString()).contains("changed fields: sum.clicks (48)", "', '0')  sum.clicks 1 -> 2");
+        assertThat(bySink.topic("out").counts()).isEqualTo(allChanged);
+        assertThat(misspelled.notes()).singleElement().asString().contains("no value has the fields [usr]");
+    }
+
+    @Test
+    void equalEventsAreCountedAndTopicsMayComeAndGo() throws Exception {
+        process(
+                pipeline(builder -> {
+                    var events = in(builder);
+                    events.flatMapValues(value -> List.of(value, value)).to("out");
+                    events.to("old");
+                }),
+                "a",
+                1);
+
+        Preview preview = preview(pipeline(builder -> {
+            var events = in(builder);
+            events.flatMapValues(value -> List.of(value, value, value)).to("out");
+            events.groupByKey().count().toStream().to("counts", Produced.with(TEXT, Serdes.Long()));
+        }));
+
+        assertThat(preview.topic("out").counts()).isEqualTo(new Counts(2 * KEYS, 3 * KEYS, 2 * KEYS, 0, KEYS, 0, 0, 0));
+        assertThat(preview.topic("old").counts()).isEqualTo(new Counts(KEYS, 0, 0, 0, 0, KEYS, 0, 0));
+        assertThat(preview.topic("counts").counts()).isEqualTo(new Counts(0, KEYS, 0, 0, KEYS, 0, 0, 0));
+        assertThat(preview.topic("counts").examples())
+                .extracting(Preview.Change::candidate)
+                .containsExactly("1", "1", "1");
+    }
+
+    @Test
+    void expiredResultsAreNoDifferenceButExpiredInputIsAnObstacle() throws Exception {
+        PipelineBuilder copy = pipeline(builder -> in(builder).to("out"));
+        write("a", 1);
+        process(copy, "b", 2);
+        log().admin().deleteRecords(Map.of(new TopicPartition("out", 0), (long) KEYS));
+        assertThat(preview(copy).topic("out").counts()).isEqualTo(new Counts(KEYS, 2 * KEYS, KEYS, 0, 0, 0, 0, KEYS));
+
+        log().admin().deleteRecords(Map.of(new TopicPartition("in", 0), (long) KEYS));
+
+        assertThatThrownBy(() -> preview(copy))
+                .hasMessageContainingAll("topic.in: its history is complete only from", "allow(\"topic.in\")");
+        assertThat(preview(copy, new PreviewOptions().all().allow("topic.in"))
+                        .topic("out")
+                        .counts())
+                .isEqualTo(same(KEYS));
+    }
+
+    /** Returns a topology that writes each value to all fields of an Avro record. */
+    private PipelineBuilder avro(String... fields) {
+        var assembler = SchemaBuilder.record("Row").fields();
+        Stream.of(fields).forEach(name -> assembler.optionalString(name));
+        String schema = assembler.endRecord().toString();
+        return pipeline(builder -> in(builder)
+                .<GenericRecord>mapValues(text -> {
+                    var row = new GenericData.Record(new Schema.Parser().parse(schema));
+                    Stream.of(fields).forEach(name -> row.put(name, text));
+                    return row;
+                })
+                .to("out", Produced.with(TEXT, SchemaSerdes.avro())));
+    }
+
+    @Test
+    void valuesWithSchemasAreDecodedAndTheLiveRegistryGetsNoNewVersion() throws Exception {
+        broker.close();
+        broker = Splashdam.inMemory(Map.of("schemas.listener", "127.0.0.1:0"));
+        broker.client().createTopic("in", 1, Map.of());
+        process(avro("text"), "a", 1);
+        long schemas = broker.client().endOffset("__schemas", 0);
+
+        Preview preview = preview(avro("text", "copy"), new PreviewOptions().key("out"));
+
+        assertThat(preview.toString()).contains("changed fields: copy (24)", "k0  copy (none) -> \"a\"");
+        assertThat(broker.client().endOffset("__schemas", 0)).isEqualTo(schemas);
+    }
+
+    @Test
+    void aRescaledApplicationKeepsItsTasks() throws Exception {
+        process(concatenation(), "a", 1);
+        call(concatenation(), pipeline -> pipeline.rescale(4));
+        process(concatenation(), "b", 2);
+
+        assertThat(preview(concatenation()).topic("out").counts()).isEqualTo(same(KEYS));
+        try (Splashdam ofPreview = Splashdam.open(temp.resolve("preview"))) {
+            assertThat(ofPreview.client().partitionCount("p-a-all-changelog")).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void effectsNeedAPermission() throws Exception {
+        process(concatenation(), "a", 1);
+        List<String> called = new CopyOnWriteArrayList<>();
+        PipelineBuilder calling = pipeline(builder -> in(builder).foreach((key, value) -> called.add(key)));
+
+        assertThatThrownBy(() -> preview(calling)).hasMessageContainingAll("app.a: foreach", "would be called again");
+        assertThat(called).isEmpty();
+        assertThat(preview(calling, new PreviewOptions().allow("app.a")).notes())
+                .singleElement()
+                .asString()
+                .startsWith("allowed app.a");
+        assertThat(called).hasSize(KEYS);
+    }
+
+    @Test
+    void theSkipsOfTheLiveVersionApplyAndOtherFailuresAreReported() throws Exception {
+        Function<String, PipelineBuilder> failingAt =
+                bad -> pipeline(builder -> concat(in(builder).peek((key, value) -> {
+                    if (key.matches(bad)) {
+                        throw new IllegalArgumentException("a bad key");
+                    }
+                })));
+        process(failingAt.apply("k3").set("skip", "a bad key"), "a", 1);
+
+        assertThat(preview(failingAt.apply("k3")).topic("out").counts()).isEqualTo(same(KEYS - 1));
+        assertThatThrownBy(() -> preview(failingAt.apply("k[35]")))
+                .hasMessageContainingAll("the candidate has failed", "offset 5", "a bad key");
+        Preview skipping = preview(failingAt.apply("k[35]").set("skip", "a bad key"));
+        assertThat(skipping.topic("out").examples())
+                .singleElement()
+                .extracting(Preview.Change::key)
+                .isEqualTo("k5");
+    }
+
+    @Test
+    void theReportSaysWhyUnchangedCodeDiffers() throws Exception {
+        process(concatenation(), "a", 1);
+        process(inUpperCase(), "b", 2);
+        assertThat(preview(inUpperCase()).toString())
+                .contains("k0  aB -> AB")
+                .containsPattern("note: the live results of app.a before \\S+ are from an earlier version");
+    }
+
+    @Test
+    void aStoppedVersionWithRecordsBetweenItsApplicationsIsReported() throws Exception {
+        Supplier<PipelineBuilder> first = () -> pipeline(builder -> in(builder).to("between"));
+        PipelineBuilder both = first.get().application("b", builder -> concat(builder.stream("between")));
+        process(both, "a", 1);
+        process(first.get(), "b", 2);
+
+        assertThat(preview(both).notes())
+                .anyMatch(note -> note.contains("p-b has yet to read records of topic between"));
+    }
+
+    @Test
+    void aWrongLogOrDirectoryIsRefused() throws Exception {
+        assertThatThrownBy(() -> preview(concatenation())).hasMessageContaining("pipeline p has not run on this log");
+        process(concatenation(), "a", 1);
+        assertThatThrownBy(() ->
+                        preview(pipeline(builder -> builder.stream("other").to("out"))))
+                .hasMessageContaining("the live log has no topic other");
+
+        Path own =
+                Files.writeString(Files.createDirectory(temp.resolve("preview")).resolve("notes.txt"), "mine");
+
+        assertThatThrownBy(() -> preview(concatenation()))
+                .hasMessageContaining("has files that are not those of a preview");
+        assertThat(own).hasContent("mine");
+    }
+}
