@@ -43,6 +43,7 @@ import org.apache.avro.SchemaBuilder;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Previews small edits of stopped pipelines. The fixture writes each value for {@link #KEYS} keys. */
@@ -139,6 +140,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void undoneResultsDoNotCountAndARollbackEndsTheCatchingUp() throws Exception {
         Supplier<PipelineBuilder> copy =
                 () -> pipeline(builder -> in(builder).to("out")).sink("out", context -> (records, offsets) -> {});
@@ -302,6 +304,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void aRescaledApplicationKeepsItsTasks() throws Exception {
         process(concatenation(), "a", 1);
         call(concatenation(), pipeline -> pipeline.rescale(4));
@@ -349,6 +352,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void theReportSaysWhyUnchangedCodeDiffers() throws Exception {
         process(concatenation(), "a", 1);
         process(inUpperCase(), "b", 2);
@@ -358,6 +362,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void aStoppedVersionWithRecordsBetweenItsApplicationsIsReported() throws Exception {
         Supplier<PipelineBuilder> first = () -> pipeline(builder -> in(builder).to("between"));
         PipelineBuilder both = first.get().application("b", builder -> concat(builder.stream("between")));
