@@ -48,7 +48,7 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
                         StateServer.guard(settings), users, "READ on the group " + config.applicationId())
                 .asConsole();
         site.requireTokens(tokens);
-        apps.forEach(app -> site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class))));
+        apps.forEach(app -> show(app, site));
         Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));
         try {
             ConsoleFactory.Server server = ConsolePort.open(site, console, tls);
@@ -58,6 +58,11 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
+    }
+
+    /** Shows an application on a site. Returns an action that removes it. */
+    public static Runnable show(KafkaStreams app, Site site) {
+        return site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class)));
     }
 
     @Override

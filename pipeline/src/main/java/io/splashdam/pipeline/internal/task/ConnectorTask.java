@@ -25,6 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.MDC;
 
 /**
  * Runs a connector in a thread of its own, and retries after temporary failures.
@@ -271,6 +272,7 @@ public abstract class ConnectorTask implements Runnable {
 
     @Override
     public final void run() {
+        MDC.put("splashdam.connector", name);
         enterElection();
         Runnable endPresence = election == null ? showPresence() : () -> {};
         while (targetState != TargetState.STOP) {

@@ -226,6 +226,7 @@ public final class AppThreads {
         globals = stores;
         return new GlobalStreamThread(
                 context.ids().globalThread(),
+                context.applicationId(),
                 stores,
                 () -> logClient.globalSource(config.guarantee()),
                 () -> Objects.requireNonNull(topicWatch).globalPartitions(),

@@ -150,7 +150,13 @@ public record InstanceContext(
 
     StreamThread thread(int number, Supplier<ThreadTasks> tasks, ThreadListener listener) {
         return new StreamThread(
-                ids.streamThread(number), tasks, settings.commitIntervals(logClient), clock, metrics, listener);
+                ids.streamThread(number),
+                applicationId(),
+                tasks,
+                settings.commitIntervals(logClient),
+                clock,
+                metrics,
+                listener);
     }
 
     /** Returns the settings of one of {@code threadCount} threads that share the cache. */

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.input;
 
+import io.splashdam.streams.engine.metrics.LogContext;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -37,10 +38,10 @@ public final class WorkerPool implements AutoCloseable {
         this.threads = Executors.newFixedThreadPool(
                 Math.min(count, taskCount),
                 work -> new Thread(
-                        () -> {
+                        LogContext.inherited(() -> {
                             STREAM_THREAD.set(owner);
                             work.run();
-                        },
+                        }),
                         owner.getName() + "-Worker-" + numbers.incrementAndGet()));
         this.taskCount = taskCount;
         this.resultLimit = resultLimit;

@@ -171,11 +171,15 @@ public final class TaskMeter {
 
     /** Called when the thread has returned from the other task. */
     public void resume(int operator) {
+        LogContext.enterTask(id);
         exit(operator);
     }
 
     int enter(int operator) {
         int caller = running;
+        if (caller == IDLE && operator != IDLE) {
+            LogContext.enterTask(id);
+        }
         running = operator;
         return caller;
     }

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.metrics.LogContext;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Map;
@@ -41,6 +42,7 @@ public final class GlobalStreamThread {
      */
     public GlobalStreamThread(
             String name,
+            String applicationId,
             GlobalStores stores,
             Supplier<RecordSource> sources,
             Supplier<Map<String, Integer>> partitionCounts,
@@ -51,7 +53,7 @@ public final class GlobalStreamThread {
         this.partitionCounts = partitionCounts;
         this.clock = clock;
         this.listener = listener;
-        this.thread = new Thread(this::run, name);
+        this.thread = new Thread(LogContext.ofApplication(applicationId, this::run), name);
     }
 
     /** Starts the thread. */

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.input.RecordDispatcher;
 import io.splashdam.streams.engine.input.TimeSlice;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.metrics.LogContext;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
@@ -76,6 +77,7 @@ final class PollLoop {
         dispatcher.setPaused(isPaused);
         metrics.begin();
         punctuate();
+        LogContext.leaveTask();
         boolean hasRead = poll(maxWaitMs);
         if (committer.isCommitting()) {
             committer.finishCommitIfComplete();
@@ -86,12 +88,14 @@ final class PollLoop {
         isAwaitingPlan = (hasRead || isAwaitingPlan)
                 && (!knowsAllPartitions.getAsBoolean() || tasks.isOutdated() || engine.isOutdated());
         int records = process();
+        LogContext.leaveTask();
         boolean hasProgress = records > 0 || hasRead;
         CommitSchedule.Work work = work();
         schedule.onWorked(clock.millis(), hasProgress && work.hasQueued());
         schedule.onProcessed(
                 records, hasMinimumCommit.getAsBoolean() && mayProcess() && (hasProgress || engine.hasNext()));
         commitIfDue(work, hasRead);
+        LogContext.leaveTask();
     }
 
     /** A punctuator may start asynchronous calls, so it does not run while a commit waits for them. */

@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.input.WorkLimit;
 import io.splashdam.streams.engine.input.WorkerPool;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.metrics.AppMetrics;
+import io.splashdam.streams.engine.metrics.LogContext;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import io.splashdam.streams.engine.metrics.ThreadState;
 import io.splashdam.streams.engine.operator.FailedRecord;
@@ -87,6 +88,7 @@ public final class StreamThread {
     /** Creates the thread and its engine without starting the thread. */
     public StreamThread(
             String name,
+            String applicationId,
             Supplier<ThreadTasks> taskFactory,
             CommitSchedule.Intervals commitIntervals,
             InstantSource clock,
@@ -107,7 +109,8 @@ public final class StreamThread {
         this.waitingResults = new WaitingResultsCounter(clock);
         this.latches = new ThreadLatches(requests, waitingResults, this::wakeup);
         this.dropLog = new DropLog(name, appMetrics.drops(), clock);
-        this.thread = new Thread(() -> InputMemory.runWithShare(this::run), name);
+        this.thread =
+                new Thread(LogContext.ofApplication(applicationId, () -> InputMemory.runWithShare(this::run)), name);
         this.background = new BackgroundRequests(name);
     }
 
