@@ -45,6 +45,7 @@
     <module>connectors/installer</module>
     <module>console</module>
     <module>support/splashdam</module>
+    <module>support/spring-boot</module>
     <module>samples</module>
     <module>samples/spring-boot</module>
     <module>perf</module>
@@ -73,6 +74,7 @@
       io/splashdam/broker/cluster/ErrorCode.*,
       io/splashdam/broker/cluster/TopicPartition.*,
       io/splashdam/junit/*,
+      io/splashdam/spring/test/PipelineTest.*,
       io/splashdam/streams/*,
       io/splashdam/streams/embedded/*,
       io/splashdam/streams/errors/*,
@@ -172,6 +174,13 @@
     <spring.junit.version>6.0.3</spring.junit.version>
     <spring.kafka.clients.version>4.2.2</spring.kafka.clients.version>
     <micrometer.version>1.17.3</micrometer.version>
+    <!-- The starter is built for the latest Spring Boot. The next five are the versions that this one manages. -->
+    <starter.boot.version>4.2.1</starter.boot.version>
+    <starter.spring.version>7.1.1</starter.spring.version>
+    <starter.spring.kafka.version>4.2.1</starter.spring.kafka.version>
+    <starter.micrometer.version>1.18.1</starter.micrometer.version>
+    <starter.hikari.version>7.1.0</starter.hikari.version>
+    <starter.junit.version>6.1.3</starter.junit.version>
     <re2j.version>1.9</re2j.version>
     <!-- The next three have the versions against which Kafka's jars are compiled. -->
     <hash4j.version>0.22.0</hash4j.version>
@@ -255,6 +264,7 @@
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-samples</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-perf</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-shell</artifactId><version>${project.version}</version></dependency>

@@ -9,17 +9,38 @@
   </parent>
   <artifactId>splashdam-spring-boot-sample</artifactId>
   <name>Splashdam :: samples :: Spring Boot</name>
-  <description>The application of docs/guides/spring-boot.md.</description>
+  <description>A service that finds fraud in the Avro topics of other teams.</description>
   <properties>
-    <!-- The version that spring-kafka requires, as in a user's project. -->
-    <kafka.version>${spring.kafka.clients.version}</kafka.version>
+    <!-- The versions that Spring Boot manages, as in a user's project. -->
+    <spring.version>${starter.spring.version}</spring.version>
+    <spring.kafka.version>${starter.spring.kafka.version}</spring.kafka.version>
+    <junit.version>${starter.junit.version}</junit.version>
   </properties>
   <dependencies>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-streams-api</artifactId></dependency>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-server</artifactId></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-kafka</artifactId><version>${spring.boot.version}</version></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-spring-boot-starter</artifactId></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId><version>${starter.boot.version}</version></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId><version>${starter.boot.version}</version></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${starter.boot.version}</version></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${starter.micrometer.version}</version><scope>runtime</scope></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><version>${starter.boot.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId><version>${starter.boot.version}</version>
+        <executions>
+          <execution>
+            <goals><goal>repackage</goal></goals>
+            <configuration><finalName>fraud</finalName><classifier>service</classifier><attach>false</attach></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

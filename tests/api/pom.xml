@@ -18,6 +18,8 @@
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-junit</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-connectors</artifactId></dependency>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-schemas</artifactId></dependency>
+    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-spring-boot-starter</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><version>${starter.boot.version}</version></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

@@ -252,6 +252,11 @@ public final class PipelineBuilder {
         return new ProgramCommands(program(STACK.getCallerClass()), out, err).execute(args);
     }
 
+    /** Returns the internal side of this object, for Splashdam's own modules. The result is not part of the public API. */
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(program(STACK.getCallerClass()));
+    }
+
     private Program program(Class<?> caller) {
         return new Program(
                 caller,
@@ -262,7 +267,8 @@ public final class PipelineBuilder {
                     kept.keySet().removeIf(key -> !Objects.equals(keys.get(key), all.get(key)));
                     return define(settings, kept);
                 },
-                this::addService);
+                this::addService,
+                Pipeline::new);
     }
 
     /**

@@ -1,17 +1,15 @@
 package org.example.words;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KafkaStreams.State;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.common.serialization.LongDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +17,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Runs the application of docs/guides/spring-boot.md with Spring Boot. */
+/** Runs the hand-made beans that an earlier guide has shown. The starter must leave an application without a pipeline alone. */
 @Timeout(180)
 class WordsApplicationIT {
     private final List<Object> events = new CopyOnWriteArrayList<>();
@@ -53,21 +51,12 @@ class WordsApplicationIT {
     private ConfigurableApplicationContext start() {
         var application = new SpringApplication(WordsApplication.class);
         application.addListeners(ApplicationListener.forPayload(events::add));
-        return application.run("--words.directory=" + directory, "--words.port=0", "--logging.level.root=warn");
-    }
-
-    @Test
-    void documentationShowsThisCode() throws IOException {
-        assertThat(Path.of("../../docs/guides/spring-boot.md"))
-                .content(UTF_8)
-                .contains(
-                        classOf("WordsApplication"),
-                        classOf("Words"),
-                        Files.readString(Path.of("src/main/resources/application.properties")));
-    }
-
-    private static String classOf(String name) throws IOException {
-        String source = Files.readString(Path.of("src/main/java/org/example/words", name + ".java"));
-        return source.substring(source.indexOf("/**"));
+        return application.run(
+                "--words.directory=" + directory,
+                "--words.port=0",
+                "--logging.level.root=warn",
+                "--spring.kafka.consumer.auto-offset-reset=earliest",
+                "--spring.kafka.consumer.isolation-level=read-committed",
+                "--spring.kafka.consumer.value-deserializer=" + LongDeserializer.class.getName());
     }
 }

@@ -5,36 +5,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Creates {@code /health} and {@code /ready} from one look at the broker and the components of a site. */
 final class Probes {
-    private final @Nullable Health broker;
-    private final List<Health> all = new ArrayList<>();
+    private final SiteHealth site;
     private final Map<String, List<JsonObject>> sections = new LinkedHashMap<>();
-    private final List<PauseReport> pauses;
     private final boolean showsDetails;
 
     /** @param showsDetails false to leave out names and reasons, which can contain paths, topics and data */
-    Probes(Site site, boolean showsDetails) {
+    Probes(Site shown, boolean showsDetails) {
         this.showsDetails = showsDetails;
-        this.broker = site.brokerHealth();
-        if (broker != null) {
-            all.add(broker);
-        }
-        site.pipelines().forEach((id, condition) -> {
-            Health health = condition.get();
-            if (!health.problems().isEmpty()) {
-                add("pipelines", id, health);
-            }
-        });
-        site.applications().forEach(application -> add("applications", application.name(), application.health()));
-        site.connectors().forEach(connector -> add("connectors", connector.name(), connector.health()));
-        this.pauses = site.pauseControls().stream()
-                .flatMap(control -> control.pauses().stream())
-                .toList();
-        if (!pauses.isEmpty()) {
-            sections.put("paused", pauses.stream().map(Probes::describe).toList());
+        this.site = SiteHealth.of(shown);
+        site.sections().forEach((section, byName) -> byName.forEach((name, health) -> add(section, name, health)));
+        if (!site.pauses().isEmpty()) {
+            sections.put("paused", site.pauses().stream().map(Probes::describe).toList());
         }
     }
 
@@ -47,7 +31,6 @@ final class Probes {
     }
 
     private void add(String section, String name, Health health) {
-        all.add(health);
         JsonObject json = new JsonObject().with("name", name).with("state", health.state());
         new TreeMap<>(health.numbers()).forEach(json::with);
         addReason(json, health);
@@ -56,19 +39,19 @@ final class Probes {
 
     /** Liveness: returns status 503 only if a restart would help. Other problems are reported with status 200. */
     Page health() {
-        boolean isHealthy = all.stream().noneMatch(Health::isFailed);
-        String alive = pauses.isEmpty() ? "ok" : "paused";
+        boolean isHealthy = !site.isFailed();
+        String alive = site.pauses().isEmpty() ? "ok" : "paused";
         return page(isHealthy, new JsonObject().with("status", isHealthy ? alive : "failed"));
     }
 
     /** Readiness: returns status 503 while not all requests can be served. */
     Page ready() {
-        boolean isReady = !all.isEmpty() && all.stream().allMatch(Health::isReady);
+        boolean isReady = site.isReady();
         return page(isReady, new JsonObject().with("ready", isReady));
     }
 
     private Page page(boolean isOk, JsonObject json) {
-        if (broker != null) {
+        if (site.broker() instanceof Health broker) {
             addReason(json.with("phase", broker.state()), broker);
         }
         if (showsDetails) {

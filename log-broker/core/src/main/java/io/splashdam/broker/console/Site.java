@@ -4,6 +4,7 @@ import io.splashdam.broker.access.HttpGuard;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.metrics.ProcessMetrics;
+import io.splashdam.broker.observe.MetricSample;
 import io.splashdam.broker.observe.MetricSource;
 import io.splashdam.broker.observe.Metrics;
 import java.io.IOException;
@@ -63,6 +64,11 @@ public final class Site {
         Metrics metrics = new Metrics(ConsoleConfig.OF_APPLICATIONS.maxSeries());
         metrics.add(new ProcessMetrics());
         return new Site(guard, monitors, permission, metrics, null, false);
+    }
+
+    /** Returns a site for a process without a broker, which is read in Java and gets no server. */
+    public static Site withoutServer() {
+        return withoutBroker(new HttpGuard("", List.of()), HttpUsers.EVERYONE, "");
     }
 
     /** Returns a site for another server, with the same broker and its host names, but without applications and connectors. */
@@ -204,9 +210,18 @@ public final class Site {
 
     /** Returns the metrics of the process and of all components, in the Prometheus text format. */
     public String metrics() {
+        return metrics.page(components());
+    }
+
+    /** Returns the values of {@link #metrics}. */
+    public List<MetricSample> metricSamples() {
+        return metrics.samples(components());
+    }
+
+    private List<MetricSource> components() {
         List<MetricSource> components = new ArrayList<>(applications.values());
         components.addAll(connectors.values());
-        return metrics.page(components);
+        return components;
     }
 
     @Nullable

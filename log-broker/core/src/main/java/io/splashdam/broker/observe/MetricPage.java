@@ -2,7 +2,9 @@ package io.splashdam.broker.observe;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a page in the Prometheus text format 0.0.4. The format requires that all lines of a metric are adjacent, even
@@ -21,10 +23,19 @@ public final class MetricPage {
 
     private final Map<String, Family> families = new LinkedHashMap<>();
     private final int maxDetails;
+    /** Null if only the text is needed. */
+    private final @Nullable List<MetricSample> samples;
+
     private int details;
     private int omitted;
 
     MetricPage(int maxDetails) {
+        this(maxDetails, null);
+    }
+
+    /** @param samples receives the values of the lines */
+    MetricPage(int maxDetails, @Nullable List<MetricSample> samples) {
+        this.samples = samples;
         this.maxDetails = maxDetails;
     }
 
@@ -83,10 +94,14 @@ public final class MetricPage {
     /** Writes all lines of one metric. The labels of a line are passed as alternating names and values. */
     public final class Family {
         private final String name;
+        private final String help;
+        private final boolean isCounter;
         private final StringBuilder lines = new StringBuilder();
 
         private Family(String name, String type, String help) {
             this.name = name;
+            this.help = help;
+            this.isCounter = !type.equals("gauge");
             lines.append("# HELP ").append(name).append(' ').append(help).append('\n');
             lines.append("# TYPE ").append(name).append(' ').append(type).append('\n');
         }
@@ -94,12 +109,14 @@ public final class MetricPage {
         /** Adds a line with this value. */
         public Family add(long value, String... labels) {
             start("", labels, "").append(value).append('\n');
+            sample("", labels, value);
             return this;
         }
 
         /** Adds a line with this value. */
         public Family add(double value, String... labels) {
             start("", labels, "").append(value).append('\n');
+            sample("", labels, value);
             return this;
         }
 
@@ -147,7 +164,15 @@ public final class MetricPage {
             start("_bucket", labels, "+Inf").append(upToHere).append('\n');
             start("_sum", labels, "").append(times.sumNs() / nsPerUnit).append('\n');
             start("_count", labels, "").append(upToHere).append('\n');
+            sample("_sum", labels, times.sumNs() / nsPerUnit);
+            sample("_count", labels, upToHere);
             return this;
+        }
+
+        private void sample(String suffix, String[] labels, double value) {
+            if (samples != null) {
+                samples.add(new MetricSample(name + suffix, help, isCounter, List.of(labels), value));
+            }
         }
 
         private StringBuilder start(String suffix, String[] labels, String bound) {

@@ -1,5 +1,6 @@
 package io.splashdam.broker.observe;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -51,11 +52,21 @@ public final class Metrics {
 
     /** Returns a page like {@link #page()}, followed by the values of further sources. */
     public String page(List<MetricSource> others) {
-        MetricPage page = new MetricPage(maxDetails);
+        return fill(new MetricPage(maxDetails), others).text();
+    }
+
+    /** Returns the values of {@link #page(List)}. */
+    public List<MetricSample> samples(List<MetricSource> others) {
+        List<MetricSample> samples = new ArrayList<>();
+        fill(new MetricPage(maxDetails, samples), others);
+        return samples;
+    }
+
+    private MetricPage fill(MetricPage page, List<MetricSource> others) {
         for (MetricSource source : sources) {
             source.writeTo(page);
         }
         others.forEach(source -> source.writeTo(page));
-        return page.text();
+        return page;
     }
 }

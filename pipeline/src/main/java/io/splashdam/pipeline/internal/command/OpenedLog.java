@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,9 +26,11 @@ import org.slf4j.LoggerFactory;
  * Holds the log that the settings of a pipeline name: a broker in this process, or a cluster. Owned by the main thread.
  *
  * @param where the fields of the line {@code running} that describe the log
+ * @param broker null for a cluster
  * @param onClose closes the broker
  */
-record OpenedLog(LogConnection connection, String where, Runnable onClose) implements AutoCloseable {
+record OpenedLog(
+        LogConnection connection, String where, @Nullable Splashdam broker, Runnable onClose) implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OpenedLog.class);
 
     /** Opens a log that is only read. If a service uses the data directory, the result is a copy that ends with this object. */
@@ -51,7 +54,7 @@ record OpenedLog(LogConnection connection, String where, Runnable onClose) imple
             LogConnection connection = Embedded.on(copy.splashdam());
             // Nothing else would end the transactions that were open at the moment of the copy.
             connection.unwrap(LogClient.class).admin().fence(any -> true);
-            return new OpenedLog(connection, "data=" + data, copy::close);
+            return new OpenedLog(connection, "data=" + data, copy.splashdam(), copy::close);
         } catch (RuntimeException e) {
             copy.close();
             throw e;
@@ -65,6 +68,12 @@ record OpenedLog(LogConnection connection, String where, Runnable onClose) imple
         return of(definition.settings(), broker, false);
     }
 
+    /** Returns the log of a broker that stays open. */
+    static OpenedLog on(Splashdam broker) {
+        String data = broker.directory().map(Path::toString).orElse("memory");
+        return new OpenedLog(Embedded.on(broker), "data=" + data + servers(broker), broker, () -> {});
+    }
+
     /** @param isForPlan true to create no directory, and to open neither the console nor the port of {@code listen} */
     static OpenedLog of(PipelineSettings settings, boolean isForPlan) {
         return of(settings, settings.broker(), isForPlan);
@@ -75,14 +84,15 @@ record OpenedLog(LogConnection connection, String where, Runnable onClose) imple
         if (data == null) {
             settings.broker().keySet().forEach(key -> log.warn("broker.{} has no effect without --embedded", key));
             String bootstrap = String.valueOf(settings.bootstrap());
-            return new OpenedLog(LogConnection.to(bootstrap, Map.of()), "kafka=" + bootstrap, () -> {});
+            return new OpenedLog(LogConnection.to(bootstrap, Map.of()), "kafka=" + bootstrap, null, () -> {});
         }
         Splashdam splashdam = open(data, settings, broker, isForPlan);
         try {
             Broker.of(splashdam).config().warnings().forEach(log::warn);
             Integer port = settings.listen();
             String kafka = port == null || isForPlan ? "" : "kafka=" + splashdam.listen(port) + " ";
-            return new OpenedLog(Embedded.on(splashdam), kafka + "data=" + data + servers(splashdam), splashdam::close);
+            return new OpenedLog(
+                    Embedded.on(splashdam), kafka + "data=" + data + servers(splashdam), splashdam, splashdam::close);
         } catch (RuntimeException e) {
             splashdam.close();
             throw e;

@@ -1,12 +1,15 @@
 package io.splashdam.pipeline.internal.command;
 
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
+import io.splashdam.pipeline.internal.graph.PipelineFile;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import io.splashdam.pipeline.internal.lifecycle.PipelineRun;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 
 /**
@@ -16,14 +19,30 @@ import picocli.CommandLine.Command;
  * @param keys the keys that the program has set
  * @param definer returns the pipeline for all keys, including those of the command line, and for their settings
  * @param addService adds the code that the program runs while it serves
+ * @param toPipeline returns the object of the public API for a run
  */
 @Command
 public record Program(
         Class<?> caller,
         Map<String, String> keys,
         BiFunction<Map<String, String>, PipelineSettings, PipelineDefinition> definer,
-        Consumer<PipelineRun> addService)
+        Consumer<PipelineRun> addService,
+        Function<PipelineRun, AutoCloseable> toPipeline)
         implements PipelineOrigin {
+
+    /**
+     * Returns this program with the keys of a framework.
+     *
+     * @param main replaces the caller
+     * @param defaults apply unless the program has set the same key
+     * @param overrides take precedence over the keys of the program
+     */
+    public Program with(Class<?> main, Map<String, String> defaults, Map<String, String> overrides) {
+        Map<String, String> declared = new HashMap<>(defaults);
+        declared.putAll(keys);
+        return new Program(
+                main, PipelineFile.keys(null, declared, List.of(), overrides), definer, addService, toPipeline);
+    }
 
     String name() {
         return caller.getNestHost().getSimpleName();

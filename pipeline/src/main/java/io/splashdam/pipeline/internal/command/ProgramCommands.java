@@ -1,11 +1,13 @@
 package io.splashdam.pipeline.internal.command;
 
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.shell.CommandShell;
 import io.splashdam.shell.Terminal;
 import io.splashdam.streams.engine.remedy.Audience;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -42,8 +44,21 @@ public final class ProgramCommands {
         this.recalculate = new RecalculateCommand(terminal, program);
     }
 
-    /** Runs the command that the arguments name, and returns its exit code. */
-    public int execute(String... args) {
+    /** Returns true if a word is the name of a command. */
+    public static boolean isCommand(String word) {
+        var empty = new Program(
+                Program.class,
+                Map.of("application.id", ""),
+                (_, settings) -> PipelineDefinition.of(settings),
+                _ -> {},
+                run -> run);
+        return new ProgramCommands(empty, System.out, System.err)
+                .commands()
+                .getSubcommands()
+                .containsKey(word);
+    }
+
+    private CommandLine commands() {
         CommandLine root = new CommandLine(this).setCommandName(program.name());
         List.of(
                         run,
@@ -59,7 +74,12 @@ public final class ProgramCommands {
                         new MoveCommand(terminal, program))
                 .forEach(root::addSubcommand);
         root.addSubcommand("perf", new BenchmarkCommand(terminal, program));
-        CommandShell.configure(root, terminal);
+        return CommandShell.configure(root, terminal);
+    }
+
+    /** Runs the command that the arguments name, and returns its exit code. */
+    public int execute(String... args) {
+        CommandLine root = commands();
 
         List<String> words = new ArrayList<>(List.of(args));
         boolean namesCommand = args.length > 0

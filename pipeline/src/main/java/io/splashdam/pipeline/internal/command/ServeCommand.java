@@ -1,7 +1,13 @@
 package io.splashdam.pipeline.internal.command;
 
 import io.splashdam.pipeline.internal.command.Runner.Goal;
+import io.splashdam.pipeline.internal.graph.PipelineDefinition;
+import io.splashdam.pipeline.internal.graph.PipelineSettings;
+import io.splashdam.pipeline.internal.recalculate.Choices;
 import io.splashdam.shell.Terminal;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,15 +50,33 @@ public final class ServeCommand extends PipelineCommand {
 
     @Override
     void execute() {
-        if (!recalculates && !flags.isEmpty()) {
-            throw usage("the options of a recalculation require --recalculate");
-        }
-        var runner = new Runner(define(log, skip.addTo(servers.keys())), origin::addServiceTo);
+        Choices recalculation = recalculation();
+        var runner = new Runner(definition(), origin::addServiceTo);
         var report = new RunReport(terminal, false, true, look.printer(terminal, false));
-        if (recalculates) {
+        if (recalculation != null) {
             runner.recalculate(flags, Goal.SERVICE, report);
         } else {
             runner.run(Goal.SERVICE, report);
         }
+    }
+
+    /** Returns null without {@code --recalculate}. */
+    @Nullable
+    Choices recalculation() {
+        if (!recalculates && !flags.isEmpty()) {
+            throw usage("the options of a recalculation require --recalculate");
+        }
+        return recalculates ? flags.choices() : null;
+    }
+
+    PipelineDefinition definition() {
+        return define(log, skip.addTo(servers.keys()));
+    }
+
+    /** Returns the pipeline for a broker that the program has opened. */
+    PipelineDefinition definitionWithoutLog() {
+        Map<String, String> keys = log.keys(origin.keys(), skip.addTo(servers.keys()));
+        keys.keySet().removeAll(Set.of("embedded", "bootstrap"));
+        return origin.define(keys, PipelineSettings.of(keys, true));
     }
 }

@@ -187,7 +187,12 @@ public record PipelineSettings(
 
     /** Returns true if a key is only for the clients of Kafka or of a schema registry. */
     public static boolean isOfClients(String key) {
-        return CLIENT_KEY.matcher(key).matches() || REGISTRY_KEY.matcher(key).matches();
+        return CLIENT_KEY.matcher(key).matches() || isOfRegistry(key);
+    }
+
+    /** Returns true if a key is only for the clients of a schema registry. */
+    public static boolean isOfRegistry(String key) {
+        return REGISTRY_KEY.matcher(key).matches();
     }
 
     /** Removes the wanted keys from a map, and returns them with their values. */

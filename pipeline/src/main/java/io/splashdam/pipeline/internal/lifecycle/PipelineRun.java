@@ -12,6 +12,7 @@ import static io.splashdam.pipeline.internal.lifecycle.RunState.REPLAYING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.SERVING;
 import static io.splashdam.pipeline.internal.lifecycle.RunState.SNAPSHOTTING;
 
+import io.splashdam.broker.console.Site;
 import io.splashdam.broker.failure.EscapingLogger;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
@@ -23,6 +24,7 @@ import io.splashdam.pipeline.internal.recalculate.RenamedApplications;
 import io.splashdam.pipeline.internal.recalculate.ResultChecks;
 import io.splashdam.pipeline.internal.runtime.Drain;
 import io.splashdam.pipeline.internal.runtime.Failures;
+import io.splashdam.pipeline.internal.runtime.HttpServers;
 import io.splashdam.pipeline.internal.runtime.OwnRetention;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
@@ -74,6 +76,7 @@ public final class PipelineRun implements AutoCloseable {
 
     private Callable<@Nullable AutoCloseable> startService = () -> null;
 
+    private @Nullable Site site;
     private boolean isFailureLeftToCaller;
 
     private boolean isService;
@@ -107,6 +110,14 @@ public final class PipelineRun implements AutoCloseable {
     /** Sets the code that {@link #serve} calls last. Its result is closed before the parts stop. */
     public void whileServing(Callable<@Nullable AutoCloseable> start) {
         startService = start;
+    }
+
+    /** Returns a site that has the health and the metrics of the parts from the start on. Must be called before the start. */
+    public Site site() {
+        if (site == null) {
+            site = HttpServers.siteOf(connection);
+        }
+        return site;
     }
 
     /** Declares that the caller reports the failure of this run, so that the log need not repeat the cause. */
@@ -249,6 +260,9 @@ public final class PipelineRun implements AutoCloseable {
         instance.restoreOffsets(true);
         instance.logCopy().expectPermitted();
         instance.openServers();
+        if (site != null) {
+            HttpServers.show(instance, site);
+        }
         instance.awaitTurn(isService, () -> checks.code(instance));
         RescaleForThreads.apply(instance);
         checks.beforeStart(instance, isService, isSecondRun);

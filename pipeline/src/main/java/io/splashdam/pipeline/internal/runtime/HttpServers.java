@@ -45,6 +45,19 @@ public final class HttpServers implements AutoCloseable {
         return tokens;
     }
 
+    /** Returns the site of an embedded broker, on which all parts appear by themselves, or else a new one. */
+    public static Site siteOf(LogClient logClient) {
+        return logClient.host() instanceof ConsoleHost broker ? broker.site() : Site.withoutServer();
+    }
+
+    /** Shows a pipeline that has not started on a result of {@link #siteOf}, in the place of its earlier instances. */
+    public static void show(PipelineInstance pipeline, Site site) {
+        streams(pipeline).forEach(app -> ApplicationConsole.show(app, site));
+        if (!pipeline.connectors().sites().sites().contains(site)) {
+            pipeline.connectors().sites().showOn(site);
+        }
+    }
+
     /** Opens the servers for a pipeline that has not started. Logins are checked with the settings of its first application. */
     void open(PipelineDefinition definition, PipelineInstance pipeline, LogClient logClient) {
         stopReceiving = pipeline.connectors().sites()::stopReceiving;
