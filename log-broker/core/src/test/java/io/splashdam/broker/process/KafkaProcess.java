@@ -1,10 +1,12 @@
 package io.splashdam.broker.process;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
 /** Runs Apache Kafka in a separate process, as a single node that is both broker and controller. */
@@ -34,6 +36,17 @@ public final class KafkaProcess implements AutoCloseable {
 
     /** Formats the data directory, starts Kafka and waits until it accepts requests. */
     public static KafkaProcess start(Path directory, String... settings) throws Exception {
+        return start(List.of(), directory, settings);
+    }
+
+    /** Starts Kafka with a plug-in of the test, such as a policy, on its class path. */
+    public static KafkaProcess startWith(Class<?> plugin, Path directory, String... settings) throws Exception {
+        Path classes = Path.of(
+                plugin.getProtectionDomain().getCodeSource().getLocation().toURI());
+        return start(List.of(classes), directory, settings);
+    }
+
+    private static KafkaProcess start(List<Path> plugins, Path directory, String... settings) throws Exception {
         if (!Files.isDirectory(JARS)) {
             return Programs.missing("jars of Apache Kafka, which -Psoak -am fetches,");
         }
@@ -59,6 +72,7 @@ public final class KafkaProcess implements AutoCloseable {
         lines.set(3, "listeners=PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + controllerPort);
         Files.write(properties, lines);
         Process format = java(
+                plugins,
                 directory.resolve("format.log"),
                 "kafka.tools.StorageTool",
                 "format",
@@ -72,14 +86,16 @@ public final class KafkaProcess implements AutoCloseable {
                     "Kafka's storage was not formatted:\n" + Files.readString(directory.resolve("format.log")));
         }
         Path output = directory.resolve("server.log");
-        Process process = java(output, "kafka.Kafka", properties.toString());
+        Process process = java(plugins, output, "kafka.Kafka", properties.toString());
         awaitReady(process, output);
         return new KafkaProcess(process, "127.0.0.1:" + port);
     }
 
-    private static Process java(Path output, String... command) throws IOException {
-        List<String> all =
-                JavaCommand.withClassPath(JARS.toAbsolutePath().normalize() + "/*", "-Xmx512m", "-Dlog4j2.level=INFO");
+    private static Process java(List<Path> plugins, Path output, String... command) throws IOException {
+        var classPath =
+                new StringJoiner(File.pathSeparator).add(JARS.toAbsolutePath().normalize() + "/*");
+        plugins.forEach(each -> classPath.add(each.toString()));
+        List<String> all = JavaCommand.withClassPath(classPath.toString(), "-Xmx512m", "-Dlog4j2.level=INFO");
         all.addAll(List.of(command));
         return new ProcessBuilder(all)
                 .redirectErrorStream(true)

@@ -94,6 +94,12 @@ public record Cluster(LogClient logClient) {
         logClient.growTopic(name, topic.partitions());
     }
 
+    /** Creates a topic that has been emptied. It may get other settings if the cluster refuses these. */
+    void createEmptied(String name, Journal.Topic topic) {
+        admin().createEmptiedTopic(name, topic.partitions(), topic.replicationFactor(), topic.config());
+        logClient.growTopic(name, topic.partitions());
+    }
+
     /** Returns the end offset of each partition, or none if the topic does not exist. */
     public List<Long> ends(String topic) {
         return List.copyOf(offsets(topic, Start.END).values());

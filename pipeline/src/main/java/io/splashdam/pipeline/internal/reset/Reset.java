@@ -147,7 +147,7 @@ final class Reset {
         plan.journal().deleted().values().forEach(deleted::addAll);
         cluster.delete(deleted);
         plan.rescaled().forEach(id -> cluster.application(id).keepOnlyRescale());
-        plan.journal().emptied().forEach(cluster::create);
+        plan.journal().emptied().forEach(cluster::createEmptied);
         plan.offsets().forEach((group, offsets) -> {
             Map<TopicPartition, Commit> commits = new HashMap<>();
             offsets.forEach((partition, offset) -> commits.put(partition, Commit.at(offset)));

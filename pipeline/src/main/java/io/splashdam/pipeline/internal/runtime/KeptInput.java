@@ -47,8 +47,14 @@ final class KeptInput {
      * @param sinceMs the time from which its growth is measured
      * @param sinceBytes its size at that time, or -1 if that is unknown. The first start that finds records replaces a 0, so
      *     that the first snapshot does not count as growth
+     * @param limits has the settings that the cluster has refused, with the value that it has permitted, or else an empty text
      */
-    record Created(Map<String, String> settings, long sinceMs, long sinceBytes) {}
+    record Created(Map<String, String> settings, long sinceMs, long sinceBytes, Map<String, String> limits) {
+        Created {
+            // Earlier releases did not store this field.
+            limits = Objects.requireNonNullElse(limits, Map.of());
+        }
+    }
 
     record Stored(Map<String, Created> topics) {}
 
@@ -87,9 +93,23 @@ final class KeptInput {
             if (topics().contains(topic.name())) {
                 next.put(
                         topic.name(),
-                        new Created(brokers.permitted(LogClient.forEventTimes(topic.settings())), nowMs, 0));
+                        new Created(brokers.permitted(LogClient.forEventTimes(topic.settings())), nowMs, 0, Map.of()));
             }
         }
+        store(next);
+    }
+
+    /** Records what the policy of the cluster has refused to a new topic, so that no start asks for it again. */
+    void afterCreating(String topic, Map<String, String> wanted, Map<String, String> granted) {
+        Created before = created.get(topic);
+        if (before == null || granted.equals(wanted)) {
+            return;
+        }
+        Map<String, String> limits = new TreeMap<>(wanted);
+        limits.entrySet().removeAll(granted.entrySet());
+        limits.replaceAll((key, value) -> granted.getOrDefault(key, ""));
+        Map<String, Created> next = new TreeMap<>(created);
+        next.put(topic, new Created(granted, before.sinceMs(), before.sinceBytes(), limits));
         store(next);
     }
 
@@ -111,7 +131,7 @@ final class KeptInput {
         Map<String, String> changes = changes(topic);
         if (changes.isEmpty()) {
             return before.sinceBytes() == 0 && logClient.hasRecords(topic)
-                    ? new Created(before.settings(), nowMs, sizeBytes(topic))
+                    ? new Created(before.settings(), nowMs, sizeBytes(topic), before.limits())
                     : before;
         }
         Map<String, String> settings = new TreeMap<>(before.settings());
@@ -128,7 +148,7 @@ final class KeptInput {
                     changes,
                     e.getMessage());
         }
-        return new Created(settings, nowMs, 0);
+        return new Created(settings, nowMs, 0, before.limits());
     }
 
     /** Returns the settings that a start gives to an existing topic, in the order in which no step can remove a row. */
@@ -142,8 +162,11 @@ final class KeptInput {
         if (before.settings().containsKey(CLEANUP) && !retention.declared(topic).containsKey(CLEANUP)) {
             changes.put(CLEANUP, "delete");
         }
-        changes.putAll(brokers.permitted(retention.ofInput(topic, limit)));
+        Map<String, String> wanted = retention.ofInput(topic, limit);
+        keepWithin(before.limits(), wanted);
+        changes.putAll(brokers.permitted(wanted));
         if (brokers.isByTimestamp()
+                && !before.limits().containsKey(RETENTION_MS)
                 && !changes.getOrDefault(RETENTION_MS, UNLIMITED).equals(UNLIMITED)) {
             changes.put(RETENTION_MS, BrokerRetention.LEFT_TO_PIPELINE);
         }
@@ -153,6 +176,27 @@ final class KeptInput {
             changes.entrySet().removeIf(change -> !mayChange(topic, change, before.settings(), present));
         }
         return changes;
+    }
+
+    /** Replaces the durations that exceed what the cluster has permitted. The brokers then apply the retention, by timestamps. */
+    private static void keepWithin(Map<String, String> limits, Map<String, String> wanted) {
+        for (String key : List.of(RETENTION_MS, TopicRetention.LAG_MS)) {
+            String max = limits.get(key);
+            String value = wanted.get(key);
+            if (max == null || value == null) {
+                continue;
+            }
+            boolean isUnlimited = value.equals(UNLIMITED) || value.equals(String.valueOf(Long.MAX_VALUE));
+            if (max.isEmpty() && isUnlimited) {
+                wanted.remove(key);
+            } else if (!max.isEmpty() && (isUnlimited || Long.parseLong(value) > Long.parseLong(max))) {
+                wanted.put(key, max);
+            }
+        }
+        if (limits.containsKey(RETENTION_MS)) {
+            // A limited retention would delete rows.
+            wanted.replace(CLEANUP, "compact,delete", "compact");
+        }
     }
 
     /** A topic that someone else has created again lacks the pipeline's limit for timestamps. */

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import io.splashdam.streams.engine.plan.StartFailure;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +144,12 @@ public final class StartChecks {
         kept.beforeCreating(missing, System.currentTimeMillis());
         for (TopicDefinition topic : missing) {
             Map<String, String> settings = kept.brokers().forNewTopic(LogClient.forEventTimes(topic.settings()));
-            logClient.createTopicIfAbsent(topic.name(), topic.partitions(), settings);
+            Map<String, String> declared = new HashMap<>(settings);
+            declared.keySet()
+                    .retainAll(new TopicRetention(parts).declared(topic.name()).keySet());
+            Map<String, String> granted =
+                    logClient.createTopicIfAbsent(topic.name(), topic.partitions(), settings, declared);
+            kept.afterCreating(topic.name(), settings, granted);
             if (kept.brokers().shortensHistory(topic.settings())) {
                 log.warn(
                         "Topic {} is compacted after {} ms, because of log.cleaner.max.compaction.lag.ms of the brokers."

@@ -141,8 +141,11 @@ public final class SinkTask extends ConnectorTask {
         }
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
-            logClient.createTopicIfAbsent(
-                    deadLetterTopic, 1, LogClient.forEventTimes(settings.deadLetterTopicConfig()));
+            var _ = logClient.createTopicIfAbsent(
+                    deadLetterTopic,
+                    1,
+                    LogClient.forEventTimes(settings.deadLetterTopicConfig()),
+                    settings.deadLetterTopicConfig());
         }
         OutputTransaction opened = logClient.transaction(group, "sink");
         transaction = opened;

@@ -166,11 +166,15 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         if (connector.traits().contains(SourceConnector.Trait.COMPACTED)) {
             topicConfig.putIfAbsent("cleanup.policy", "compact");
         }
-        logClient.createTopicIfAbsent(topic, settings.topicPartitions(), LogClient.forEventTimes(topicConfig));
+        var _ = logClient.createTopicIfAbsent(
+                topic, settings.topicPartitions(), LogClient.forEventTimes(topicConfig), topicConfig);
         String deadLetterTopic = settings.deadLetterTopic();
         if (deadLetterTopic != null) {
-            logClient.createTopicIfAbsent(
-                    deadLetterTopic, 1, LogClient.forEventTimes(settings.deadLetterTopicConfig()));
+            var _ = logClient.createTopicIfAbsent(
+                    deadLetterTopic,
+                    1,
+                    LogClient.forEventTimes(settings.deadLetterTopicConfig()),
+                    settings.deadLetterTopicConfig());
         }
         OutputTransaction opened = reception != null
                 ? reception.transaction(applicationId, "source-" + name)

@@ -80,18 +80,24 @@ public record InstanceContext(
                 new ApplicationClock());
     }
 
-    /** Returns the context of an instance on a given log. It has built-in metrics only if its settings mention them. */
+    /** Returns the context of an instance on a given log. In the process of a broker, it has built-in metrics only if its settings mention them. */
     public static InstanceContext on(LogClient logClient, AppSettings settings) {
         settings.logWarnings(logClient, false);
         HostBroker host = logClient.host();
         settings.serdes().registry().withDefaults(host == null ? Map.of() : host.registrySettings());
         ClientIds ids = ids(settings, settings.applicationId());
-        boolean hasMetrics = settings.given().containsKey("metrics.recording.level")
+        boolean isRemote = host == null && logClient.hasGroups();
+        // JMX requires unique ids, also for two instances in one process.
+        String clientId = ids(settings, settings.applicationId() + "-" + UUID.randomUUID())
+                .instance();
+        LogClient own = configured(isRemote ? logClient.withClientId(clientId) : logClient, settings);
+        boolean hasMetrics = isRemote
+                || settings.given().containsKey("metrics.recording.level")
                 || settings.given().containsKey("metric.reporters");
         return new InstanceContext(
                 settings,
-                configured(logClient, settings),
-                new KafkaClients(),
+                own,
+                isRemote ? own.unwrap(KafkaCluster.class).clients() : new KafkaClients(),
                 ids,
                 metrics(settings, ids, hasMetrics),
                 InstantSource.system(),

@@ -101,9 +101,24 @@ record ClientSettings(
                 clients);
     }
 
+    ClientSettings withClients(KafkaClients other) {
+        return new ClientSettings(bootstrap, timeoutMs, replicationFactor, userSettings, other);
+    }
+
+    /** Returns true if short reads may use a consumer of another application, because no code of this one sees it. */
+    boolean sharesConsumers() {
+        // Programs for Kafka Streams count their clients and read their metrics.
+        return !Profile.isKafkaStreams() && !isIntercepted(ConsumerRole.RESTORE);
+    }
+
+    /** Returns the same as {@link #sharesConsumers} for short writes. */
+    boolean sharesProducers() {
+        return !Profile.isKafkaStreams() && !isProducerIntercepted() && !hasOwnPartitioner();
+    }
+
     /** Returns the settings for the clients of a stream thread. */
     ClientSettings ofThread(int number) {
-        return new ClientSettings(bootstrap, timeoutMs, replicationFactor, userSettings, clients.ofThread(number));
+        return withClients(clients.ofThread(number));
     }
 
     /**

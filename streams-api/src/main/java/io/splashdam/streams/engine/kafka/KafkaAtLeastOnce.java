@@ -1,11 +1,12 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.kafka.SpareClients.Loan;
 import io.splashdam.streams.engine.log.OutputTransaction;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
@@ -19,18 +20,25 @@ import org.jspecify.annotations.Nullable;
  * <p>Owned by a stream thread.
  */
 final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-
     private final ClientSettings settings;
     private final String applicationId;
     private final Consumer<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>> commit;
     private final SentRecords sent;
     private final Map<TopicPartition, Long> offsets = new HashMap<>();
     private final Map<TopicPartition, String> metadata = new HashMap<>();
-    private @Nullable Producer<byte[], byte[]> producer;
+    private final Supplier<Loan<Producer<byte[], byte[]>>> lender;
+    private @Nullable Loan<Producer<byte[], byte[]>> loan;
+
+    /** False while the producer may have records that have failed or are on their way. */
+    private boolean isSettled = true;
 
     KafkaAtLeastOnce(KafkaCluster cluster, ClientSettings settings, String applicationId) {
-        this(cluster, settings, applicationId, cluster.offsetsOf(applicationId)::commit);
+        this(
+                cluster,
+                settings,
+                applicationId,
+                cluster.offsetsOf(applicationId)::commit,
+                () -> cluster.shared().producer(settings));
     }
 
     /** Creates a commit that stores the offsets by calling {@code commit}. */
@@ -39,6 +47,16 @@ final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
             ClientSettings settings,
             String applicationId,
             Consumer<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>> commit) {
+        this(cluster, settings, applicationId, commit, () -> SharedClients.ownProducer(settings));
+    }
+
+    private KafkaAtLeastOnce(
+            KafkaCluster cluster,
+            ClientSettings settings,
+            String applicationId,
+            Consumer<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>> commit,
+            Supplier<Loan<Producer<byte[], byte[]>>> lender) {
+        this.lender = lender;
         this.commit = commit;
         this.sent = new SentRecords(cluster, settings, this);
         this.settings = settings;
@@ -58,12 +76,13 @@ final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
 
     @Override
     public Producer<byte[], byte[]> producer() {
-        Producer<byte[], byte[]> open = producer;
-        if (open == null) {
-            open = settings.clients().producer(settings.producer());
-            producer = open;
+        Loan<Producer<byte[], byte[]>> borrowed = loan;
+        if (borrowed == null) {
+            borrowed = lender.get();
+            loan = borrowed;
         }
-        return open;
+        isSettled = false;
+        return borrowed.client();
     }
 
     @Override
@@ -98,6 +117,7 @@ final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
             flush();
         } while (sent.handleRefusals());
         sent.handleFailures();
+        isSettled = true;
         Map<TopicPartition, Long> ends = sent.ends();
         if (!offsets.isEmpty()) {
             commitOffsets();
@@ -131,10 +151,10 @@ final class KafkaAtLeastOnce implements OutputTransaction, SentRecords.Sender {
 
     @Override
     public void close() {
-        Producer<byte[], byte[]> open = producer;
-        producer = null;
-        if (open != null) {
-            open.close(CLOSE_TIMEOUT);
+        Loan<Producer<byte[], byte[]>> borrowed = loan;
+        loan = null;
+        if (borrowed != null) {
+            (isSettled ? borrowed.giveBack() : borrowed.close()).run();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.ApplicationsTopic;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.kafka.SpareClients.Loan;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -24,12 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one partition of a changelog to restore a store. It reads committed records up to the last stable offset. Its
- * consumer is created at the first read, because many changelogs are empty or have been applied. Owned by a stream thread.
+ * consumer is borrowed at the first read, because many changelogs are empty or have been applied. Owned by a stream thread.
  */
 final class KafkaChangelog implements ChangelogReader {
     private static final Duration POLL = Duration.ofMillis(500);
-    // The consumer has no group to leave.
-    private static final Duration CLOSE_TIMEOUT = Duration.ZERO;
     private static final byte[] EMPTY = {};
     private static final int SAMPLE_FETCH_BYTES = 128 << 10;
 
@@ -40,8 +39,9 @@ final class KafkaChangelog implements ChangelogReader {
     private final InstantSource clock;
     private final TopicPartition partition;
     private final SharedAdminClient admin;
+    private final SharedClients shared;
     private final boolean isSample;
-    private @Nullable Consumer<Object, Object> opened;
+    private @Nullable Loan<Consumer<Object, Object>> loan;
     private long beginningOffset;
     private long endOffset;
     private final long deleteRetentionMs;
@@ -50,6 +50,7 @@ final class KafkaChangelog implements ChangelogReader {
     KafkaChangelog(
             ClientSettings settings,
             SharedAdminClient admin,
+            SharedClients shared,
             String topic,
             int number,
             Config config,
@@ -63,6 +64,7 @@ final class KafkaChangelog implements ChangelogReader {
         this.clock = clock;
         this.partition = new TopicPartition(topic, number);
         this.admin = admin;
+        this.shared = shared;
         this.isSample = isSample;
         refresh();
         if (!settings.clients().isDefault()) {
@@ -72,23 +74,26 @@ final class KafkaChangelog implements ChangelogReader {
     }
 
     private Consumer<Object, Object> consumer() {
-        Consumer<Object, Object> consumer = opened;
-        if (consumer == null) {
-            consumer = settings.clients().consumer(ConsumerRole.RESTORE, consumerSettings());
-            opened = consumer;
-            consumer.assign(Set.of(partition));
-            consumer.seek(partition, beginningOffset);
+        Loan<Consumer<Object, Object>> borrowed = loan;
+        if (borrowed == null) {
+            borrowed = shared.consumer(settings, consumerSettings());
+            loan = borrowed;
+            borrowed.client().assign(Set.of(partition));
+            borrowed.client().seek(partition, beginningOffset);
         }
-        return consumer;
+        return borrowed.client();
     }
 
     private Map<String, Object> consumerSettings() {
         Map<String, Object> ofConsumer =
                 new HashMap<>(settings.consumer(ConsumerRole.RESTORE, IsolationLevel.READ_COMMITTED));
+        if (isSample || settings.sharesConsumers()) {
+            // A seek and the next reader wait for the fetch that the consumer has sent ahead, which may be at the end
+            // of the log.
+            ofConsumer.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 1);
+        }
         if (isSample) {
             ofConsumer.remove(ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG);
-            // A seek waits for the fetch that the consumer has sent ahead, which may be at the end of the log.
-            ofConsumer.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, 1);
             ofConsumer.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, SAMPLE_FETCH_BYTES);
         }
         if (partition.topic().equals(ApplicationsTopic.NAME)) {
@@ -143,6 +148,22 @@ final class KafkaChangelog implements ChangelogReader {
 
     @Override
     public long read(long fromOffset, long toOffset, RecordReceiver sink) {
+        try {
+            long next = fetch(fromOffset, toOffset, sink);
+            // The readers of standby tasks stay open, but rarely need a consumer at the same time.
+            if (next >= endOffset && settings.sharesConsumers()) {
+                close();
+            }
+            return next;
+        } catch (RuntimeException | Error e) {
+            if (takeLoan() instanceof Loan<?> failed) {
+                failed.close().run();
+            }
+            throw e;
+        }
+    }
+
+    private long fetch(long fromOffset, long toOffset, RecordReceiver sink) {
         try {
             Consumer<Object, Object> consumer = consumer();
             if (consumer.position(partition) != fromOffset) {
@@ -200,8 +221,18 @@ final class KafkaChangelog implements ChangelogReader {
 
     @Override
     public void close() {
-        if (opened != null) {
-            ClientVersion.close(opened, CLOSE_TIMEOUT);
+        Loan<Consumer<Object, Object>> borrowed = takeLoan();
+        if (borrowed != null) {
+            if (settings.sharesConsumers()) {
+                borrowed.client().unsubscribe();
+            }
+            borrowed.giveBack().run();
         }
+    }
+
+    private @Nullable Loan<Consumer<Object, Object>> takeLoan() {
+        Loan<Consumer<Object, Object>> borrowed = loan;
+        loan = null;
+        return borrowed;
     }
 }

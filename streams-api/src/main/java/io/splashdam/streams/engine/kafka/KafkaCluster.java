@@ -16,9 +16,11 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.log.RecordSource;
 import io.splashdam.streams.engine.log.VersionMember;
+import io.splashdam.streams.engine.metrics.ClientIds;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.topology.Profile;
+import io.splashdam.streams.processor.internals.DefaultKafkaClientSupplier;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -29,6 +31,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.MemberToRemove;
@@ -59,6 +62,8 @@ public final class KafkaCluster implements LogClient {
     private static final long IDLE_COMMIT_INTERVAL_MS = 10;
 
     private volatile ClientSettings settings;
+    private final SharedClients.OfConnection connection;
+    private final SharedClients shared;
     private final SharedAdminClient admin;
     private final KafkaTopics topics;
     private final ExpiredRecords expiredRecords;
@@ -72,10 +77,20 @@ public final class KafkaCluster implements LogClient {
     private final @Nullable String electionTopic;
 
     private KafkaCluster(ClientSettings settings, @Nullable HostBroker host, @Nullable String electionTopic) {
+        this(settings, host, electionTopic, new SharedClients.OfConnection(settings.clients(), host == null));
+    }
+
+    private KafkaCluster(
+            ClientSettings settings,
+            @Nullable HostBroker host,
+            @Nullable String electionTopic,
+            SharedClients.OfConnection connection) {
+        this.connection = connection;
+        this.shared = connection.with(settings);
         this.host = host;
         this.electionTopic = electionTopic;
         this.settings = settings;
-        this.admin = new SharedAdminClient(settings, host == null);
+        this.admin = new SharedAdminClient(settings, shared);
         this.topics = new KafkaTopics(admin);
         this.expiredRecords = new ExpiredRecords(admin, () -> this.settings);
     }
@@ -107,12 +122,34 @@ public final class KafkaCluster implements LogClient {
     public LogClient withSettings(Map<String, ?> ofApplication) {
         return ofApplication.isEmpty()
                 ? this
-                : new KafkaCluster(settings.withDefaults(ofApplication), host, electionTopic);
+                : new KafkaCluster(settings.withDefaults(ofApplication), host, electionTopic, connection);
     }
 
     @Override
     public LogClient withElections(String topic) {
-        return electionTopic != null ? this : new KafkaCluster(settings, host, topic);
+        return electionTopic != null ? this : new KafkaCluster(settings, host, topic, connection);
+    }
+
+    @Override
+    public LogClient withClientId(String id) {
+        Object given = settings.userSettings().get(CommonClientConfigs.CLIENT_ID_CONFIG);
+        var clients = new KafkaClients(
+                new DefaultKafkaClientSupplier(), new ClientIds(given == null ? id : given + "-" + id));
+        return new KafkaCluster(settings.withClients(clients), host, electionTopic, connection);
+    }
+
+    /** Returns the factory of the clients that are not shared, which knows their metrics. */
+    public KafkaClients clients() {
+        return settings.clients();
+    }
+
+    SharedClients shared() {
+        return shared;
+    }
+
+    /** See {@link SharedClients.OfConnection#forgetTopics}. */
+    void forgetTopics() {
+        connection.forgetTopics();
     }
 
     /** Removes a static member from its group. If this fails, its session expires. */
@@ -131,7 +168,7 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public Runnable pushReports(Supplier<PushedReports> source) {
-        return admin.pushReports(source);
+        return shared.pushReports(source);
     }
 
     @Override
@@ -190,7 +227,13 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public void createTopicIfAbsent(String topic, int partitions, Map<String, String> config) {
-        topics.createIfAbsent(topic, partitions, config, settings);
+        var _ = createTopicIfAbsent(topic, partitions, config, Map.of());
+    }
+
+    @Override
+    public Map<String, String> createTopicIfAbsent(
+            String topic, int partitions, Map<String, String> wanted, Map<String, String> required) {
+        return topics.createIfAbsent(topic, partitions, wanted, required, settings);
     }
 
     @Override
@@ -356,13 +399,14 @@ public final class KafkaCluster implements LogClient {
 
     @Override
     public ChangelogReader changelog(String topic, int partition) {
-        return new KafkaChangelog(settings, admin, topic, partition, config(topic), InstantSource.system(), false);
+        return new KafkaChangelog(
+                settings, admin, shared, topic, partition, config(topic), InstantSource.system(), false);
     }
 
     @Override
     public ChangelogReader sample(String topic, int partition) {
         return new KafkaChangelog(
-                settings, admin, topic, partition, new Config(List.of()), InstantSource.system(), true);
+                settings, admin, shared, topic, partition, new Config(List.of()), InstantSource.system(), true);
     }
 
     /** Returns the settings of a topic, or none if the application is not allowed to read them. */

@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogAdmin;
 import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +18,6 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.LogDirDescription;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.GroupState;
@@ -198,6 +198,7 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
 
     @Override
     public void deleteTopics(Set<String> topics) {
+        cluster.forgetTopics();
         admin.call(
                 "deleting the topics " + topics,
                 client -> client.deleteTopics(topics).all());
@@ -215,11 +216,23 @@ record KafkaLogAdmin(KafkaCluster cluster, SharedAdminClient admin) implements L
 
     @Override
     public void createTopic(String topic, int partitions, int replicas, Map<String, String> config) {
-        var wanted = new NewTopic(topic, partitions, (short) replicas).configs(config);
+        Map<String, String> required = new HashMap<>(config);
+        // Kafka before 3.6 does not know this setting, and the policy of a cluster may forbid it.
+        required.remove(EventTimeTopics.AFTER_MAX_MS, EventTimeTopics.UNLIMITED);
+        create(topic, new TopicCreation(admin, topic, partitions, (short) replicas), config, required);
+    }
+
+    @Override
+    public void createEmptiedTopic(String topic, int partitions, int replicas, Map<String, String> config) {
+        create(topic, new TopicCreation(admin, topic, partitions, (short) replicas), config, Map.of());
+    }
+
+    private void create(
+            String topic, TopicCreation creation, Map<String, String> wanted, Map<String, String> required) {
         String what = "creating topic " + topic;
         long sinceMs = InstantSource.system().millis();
         // Brokers learn of the deletion after a delay.
-        while (!KafkaTopics.create(admin, wanted)) {
+        while (creation.create(wanted, required) == null) {
             admin.backOff(sinceMs, what);
         }
     }

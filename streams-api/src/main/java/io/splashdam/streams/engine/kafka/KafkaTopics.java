@@ -2,12 +2,10 @@ package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.plan.EventTimeTopics;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +13,6 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -26,7 +23,6 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -106,37 +102,20 @@ final class KafkaTopics {
     }
 
     /** Implements {@link LogClient#createTopicIfAbsent}. */
-    void createIfAbsent(String topic, int partitions, Map<String, String> config, ClientSettings settings) {
+    Map<String, String> createIfAbsent(
+            String topic,
+            int partitions,
+            Map<String, String> wanted,
+            Map<String, String> required,
+            ClientSettings settings) {
         if (partitionCount(topic) >= 0) {
-            return;
+            return wanted;
         }
-        Map<String, String> others = new HashMap<>(config);
+        Map<String, String> others = new HashMap<>(wanted);
         String given = others.remove(LogClient.REPLICATION_FACTOR);
         short replicas = given == null ? settings.replicationFactor() : Short.parseShort(given);
-        NewTopic wanted = new NewTopic(
-                topic,
-                partitions < 0 ? Optional.empty() : Optional.of(partitions),
-                replicas < 0 ? Optional.empty() : Optional.of(replicas));
-        create(admin, wanted.configs(others));
-    }
-
-    /** Creates a topic. Returns false if it exists. */
-    static boolean create(SharedAdminClient admin, NewTopic wanted) {
-        try {
-            return admin.callOrNull(
-                            "creating topic " + wanted.name(),
-                            client -> client.createTopics(List.of(wanted)).all().thenApply(done -> wanted),
-                            TopicExistsException.class)
-                    != null;
-        } catch (LogAccessFailure e) {
-            // Kafka before 3.6 does not know this setting, and the policy of a cluster may forbid it.
-            Map<String, String> others = new HashMap<>(wanted.configs());
-            if (String.valueOf(e.getMessage()).contains(EventTimeTopics.AFTER_MAX_MS)
-                    && others.remove(EventTimeTopics.AFTER_MAX_MS, EventTimeTopics.UNLIMITED)) {
-                return create(admin, wanted.configs(others));
-            }
-            throw e;
-        }
+        Map<String, String> granted = new TopicCreation(admin, topic, partitions, replicas).create(others, required);
+        return granted == null || granted.equals(others) ? wanted : granted;
     }
 
     /** Implements {@link LogClient#growTopic}. */

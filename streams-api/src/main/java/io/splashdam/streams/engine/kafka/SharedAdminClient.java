@@ -1,25 +1,21 @@
 package io.splashdam.streams.engine.kafka;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.broker.console.PushedReports;
 import io.splashdam.streams.engine.log.GroupMembers;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -30,7 +26,6 @@ import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -42,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests through one Admin client, which is opened at the first request and shared by all users. Thread-safe.
- * The lock protects the client and the number of its users.
+ * The lock protects the number of its users.
  */
 final class SharedAdminClient {
     private static final Logger log = LoggerFactory.getLogger(SharedAdminClient.class);
@@ -50,58 +45,21 @@ final class SharedAdminClient {
 
     private final ClientSettings settings;
 
-    /** The requests of other threads fail when their client is discarded, and have to be repeated. */
-    private final Set<Admin> discarded = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
-    /** Null if the client pushes no reports. */
-    private final @Nullable ReportPusher pusher;
-
-    private @Nullable Admin open;
+    private final SharedClients shared;
     private int users;
 
-    /** @param isRemote false in the process of a broker, whose console reads the reports directly */
-    SharedAdminClient(ClientSettings settings, boolean isRemote) {
+    SharedAdminClient(ClientSettings settings, SharedClients shared) {
         this.settings = settings;
-        this.pusher = isRemote && settings.pushesReports() ? new ReportPusher(this::replace) : null;
+        this.shared = shared;
     }
 
-    /** Implements {@link KafkaCluster#pushReports}. */
-    Runnable pushReports(Supplier<PushedReports> source) {
-        return pusher == null ? () -> {} : pusher.add(source);
-    }
-
-    private synchronized void replace(Admin stalled) {
-        discard(stalled);
-        client();
-    }
-
-    private synchronized Admin client() {
-        Admin client = open;
-        if (client == null) {
-            try {
-                client = settings.clients().admin(pusher == null ? settings.admin() : settings.reportingAdmin());
-            } catch (KafkaException e) {
-                throw new LogAccessFailure(
-                        "Kafka at " + settings.bootstrap() + " cannot be used: "
-                                + rootOf(e).getMessage(),
-                        e);
-            }
-            open = client;
-            if (pusher != null) {
-                pusher.onOpened(client);
-            }
-        }
-        return client;
+    private Admin client() {
+        return shared.admin(this);
     }
 
     /** Returns true until a client has been closed or replaced. */
-    synchronized boolean isOpen(Admin client) {
-        return client.equals(open);
-    }
-
-    private static Throwable rootOf(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return cause == null ? failure : rootOf(cause);
+    boolean isOpen(Admin client) {
+        return shared.isOpen(client);
     }
 
     /**
@@ -122,11 +80,11 @@ final class SharedAdminClient {
             try {
                 return call.apply(client).get(Math.min(waitMs, leftMs), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                discard(client);
+                shared.discard(client);
             } catch (ExecutionException e) {
                 if (hasLostBroker(e.getCause())) {
-                    discard(client);
-                } else if (!discarded.contains(client)) {
+                    shared.discard(client);
+                } else if (!shared.isDiscarded(client)) {
                     throw KafkaFailure.of(settings, what, e.getCause() == null ? e : e.getCause());
                 }
             } catch (InterruptedException e) {
@@ -141,14 +99,6 @@ final class SharedAdminClient {
     private static boolean hasLostBroker(@Nullable Throwable failure) {
         return failure instanceof IllegalArgumentException
                 && String.valueOf(failure.getMessage()).startsWith("Unexpected key set");
-    }
-
-    private synchronized void discard(Admin client) {
-        if (client.equals(open)) {
-            open = null;
-            discarded.add(client);
-            client.close(Duration.ZERO);
-        }
     }
 
     /** Like {@link #call}, but returns null if the cluster rejects the request with the expected error. */
@@ -290,16 +240,11 @@ final class SharedAdminClient {
         users++;
     }
 
-    /** Closes the client if there are no other users. */
+    /** Leaves the shared clients if there are no other users. */
     synchronized void close() {
         users = Math.max(0, users - 1);
-        if (users > 0) {
-            return;
-        }
-        Admin client = open;
-        open = null;
-        if (client != null) {
-            client.close(Duration.ZERO);
+        if (users == 0) {
+            shared.leave(this);
         }
     }
 }

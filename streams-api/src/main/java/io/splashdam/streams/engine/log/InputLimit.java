@@ -73,7 +73,8 @@ public final class InputLimit {
                         ((Class<?>) arguments[0]).isInstance(proxy) ? proxy : call(client, method, arguments);
                     case "equals" -> proxy == arguments[0];
                     case "hasInputLimit" -> isSet();
-                    case "withSettings", "withElections" -> applyTo((LogClient) call(client, method, arguments));
+                    case "withSettings", "withElections", "withClientId" ->
+                        applyTo((LogClient) call(client, method, arguments));
                     case "source", "scanSource" -> limited((RecordSource) call(client, method, arguments));
                     case "member" -> limited((GroupMember) call(client, method, arguments));
                     case "logEndOffsets" -> limited((Map<?, ?>) call(client, method, arguments));

@@ -50,6 +50,11 @@ public interface LogAdmin {
     /** Creates a topic that may just have been deleted. */
     void createTopic(String topic, int partitions, int replicas, Map<String, String> config);
 
+    /** Creates a topic like {@link #createTopic}, but with the closest settings that the policy of a cluster permits. */
+    default void createEmptiedTopic(String topic, int partitions, int replicas, Map<String, String> config) {
+        createTopic(topic, partitions, replicas, config);
+    }
+
     /** Sets the offsets of a group without members. */
     void setOffsets(String group, Map<TopicPartition, LogClient.Commit> commits);
 }

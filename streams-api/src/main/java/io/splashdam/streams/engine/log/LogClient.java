@@ -116,6 +116,19 @@ public interface LogClient extends LogConnection {
     void createTopicIfAbsent(String topic, int partitions, Map<String, String> config);
 
     /**
+     * Creates a topic like {@link #createTopicIfAbsent(String, int, Map)}, which requires none of the settings. If the policy of a cluster
+     * refuses them, the topic gets the closest that it permits, and a warning says what that costs.
+     *
+     * @param required the values that the user has chosen, and those without which results would be wrong
+     * @return the settings that a new topic has got, or else the wanted ones
+     */
+    default Map<String, String> createTopicIfAbsent(
+            String topic, int partitions, Map<String, String> wanted, Map<String, String> required) {
+        createTopicIfAbsent(topic, partitions, wanted);
+        return wanted;
+    }
+
+    /**
      * Returns the settings of a new topic for records with event times, which may lie in the future
      * (docs/internals/design/time.md).
      */
@@ -430,6 +443,11 @@ public interface LogClient extends LogConnection {
      * @param topic a topic that the client may describe, to which the members of an election subscribe. It is not read
      */
     default LogClient withElections(String topic) {
+        return this;
+    }
+
+    /** Returns a client of the same log whose consumers and producers are named after an instance, and report their metrics to it. */
+    default LogClient withClientId(String id) {
         return this;
     }
 

@@ -34,12 +34,14 @@ public final class RepartitionTopics {
 
     private final String applicationId;
     private final LogClient logClient;
+    private final Map<String, String> ofUser;
     private final Map<String, String> settings = EventTimeTopics.settings(SETTINGS);
 
     /** @param settings the application's topic settings, which override the defaults */
     public RepartitionTopics(String applicationId, LogClient logClient, Map<String, String> settings) {
         this.applicationId = applicationId;
         this.logClient = logClient;
+        this.ofUser = settings;
         if (!Profile.isKafkaStreams()) {
             // The brokers' log.retention.bytes would delete a backlog.
             this.settings.put("retention.bytes", "-1");
@@ -57,8 +59,8 @@ public final class RepartitionTopics {
         taskPlan.repartitionPartitionCounts().forEach((name, count) -> {
             // There are none if the writer reads a pattern that matches no topic yet.
             if (count > 0) {
-                logClient.createTopicIfAbsent(
-                        ExchangeMode.physical(applicationId, name), count, settingsOf.apply(name));
+                var _ = logClient.createTopicIfAbsent(
+                        ExchangeMode.physical(applicationId, name), count, settingsOf.apply(name), ofUser);
             }
         });
         check(taskPlan);

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.plan;
 
 import io.splashdam.state.StoreSpec;
 import io.splashdam.streams.engine.topology.Profile;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Computes the topic settings of a changelog as Kafka Streams does, except for {@link #expiresByStreamTime} and {@link EventTimeTopics}. */
@@ -24,6 +25,19 @@ public final class ChangelogSettings {
             settings.putIfAbsent("retention.bytes", "-1");
         }
         return settings;
+    }
+
+    /** Returns the settings that the user has chosen, and the time for which the store needs its records. */
+    public static Map<String, String> required(
+            StoreSpec store, long additionalRetentionMs, Map<String, String> general) {
+        Map<String, String> required = new HashMap<>(general);
+        store.shape().changelogConfig(additionalRetentionMs).forEach((key, value) -> {
+            if (!key.equals(POLICY)) {
+                required.put(key, value);
+            }
+        });
+        required.putAll(store.changelogConfig());
+        return required;
     }
 
     /**

@@ -77,7 +77,12 @@ public final class TaskStores {
             if (logClient.host() == null && !Profile.isKafkaStreams()) {
                 topicConfig.putIfAbsent("segment.bytes", Integer.toString(SEGMENT_BYTES));
             }
-            logClient.createTopicIfAbsent(topic, tasks, topicConfig);
+            var _ = logClient.createTopicIfAbsent(
+                    topic,
+                    tasks,
+                    topicConfig,
+                    ChangelogSettings.required(
+                            store, config.additionalWindowRetentionMs(), opener.changelogSettings()));
             int present = logClient.partitionCount(topic);
             // The store of calls has no keys, and another sub-topology may have had its name.
             boolean isOfCalls = CallStore.hasName(store.name());

@@ -8,7 +8,9 @@ import org.apache.kafka.common.KafkaFuture;
 import org.junit.jupiter.api.Test;
 
 class SharedAdminClientTest {
-    private final SharedAdminClient calls = new SharedAdminClient(ClientSettings.of("127.0.0.1:1", Map.of()), false);
+    private final ClientSettings settings = ClientSettings.of("127.0.0.1:1", Map.of());
+    private final SharedAdminClient calls =
+            new SharedAdminClient(settings, new SharedClients.OfConnection(settings.clients(), false).with(settings));
 
     @Test
     void staysOpenUntilAllWhoUseItHaveClosedIt() {
