@@ -15,6 +15,7 @@
     <spring.version>${starter.spring.version}</spring.version>
     <spring.kafka.version>${starter.spring.kafka.version}</spring.kafka.version>
     <junit.version>${starter.junit.version}</junit.version>
+    <module.test.args>-Dh2.bindAddress=127.0.0.1</module.test.args>
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-spring-boot-starter</artifactId></dependency>

@@ -48,7 +48,7 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
                         StateServer.guard(settings), users, "READ on the group " + config.applicationId())
                 .asConsole();
         site.requireTokens(tokens);
-        apps.forEach(app -> show(app, site));
+        apps.forEach(app -> site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class))));
         Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));
         try {
             ConsoleFactory.Server server = ConsolePort.open(site, console, tls);
@@ -60,9 +60,9 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
         }
     }
 
-    /** Shows an application on a site. Returns an action that removes it. */
-    public static Runnable show(KafkaStreams app, Site site) {
-        return site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class)));
+    /** Shows the health and the metrics of an application on a {@linkplain Site#withoutServer site without a server}, which needs no logins. */
+    public static void monitor(KafkaStreams app, Site site) {
+        site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class), HttpUsers.EVERYONE));
     }
 
     @Override

@@ -32,10 +32,13 @@ final class ShownApplication implements ApplicationPages {
     private final InstanceReporter reporter;
 
     ShownApplication(Lifecycle app) {
+        this(app, AppQueries.readers(app.context().settings(), app.context().logClient()));
+    }
+
+    ShownApplication(Lifecycle app, HttpUsers readers) {
         this.app = app;
         this.reporter = new InstanceReporter(app);
-        this.readers =
-                AppQueries.readers(app.context().settings(), app.context().logClient());
+        this.readers = readers;
     }
 
     @Override

@@ -52,8 +52,8 @@ public final class HttpServers implements AutoCloseable {
 
     /** Shows a pipeline that has not started on a result of {@link #siteOf}, in the place of its earlier instances. */
     public static void show(PipelineInstance pipeline, Site site) {
-        streams(pipeline).forEach(app -> ApplicationConsole.show(app, site));
-        if (!pipeline.connectors().sites().sites().contains(site)) {
+        if (!(pipeline.logClient().host() instanceof ConsoleHost)) {
+            streams(pipeline).forEach(app -> ApplicationConsole.monitor(app, site));
             pipeline.connectors().sites().showOn(site);
         }
     }

@@ -1,0 +1,92 @@
+package org.example.fraud;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.process.JavaCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the service from Spring Boot's executable jar, whose class loader reads our classes and native libraries from nested jars. */
+@Timeout(280)
+class ExecutableJarIT {
+    private static final Path JAR = Path.of("target/fraud-service.jar").toAbsolutePath();
+
+    /** Nobody else creates the inputs on an embedded broker. */
+    private static final String CREATE_INPUTS = "--splashdam.properties.create.missing.topics=true";
+
+    @TempDir
+    private Path directory;
+
+    private record Result(int exitCode, String out, String err) {}
+
+    @Test
+    @Tag("soak")
+    @DisabledOnOs(OS.WINDOWS)
+    void planNoticesAnEditWhileTheServiceRuns() throws Exception {
+        try (Service service = Service.start(directory, command(CREATE_INPUTS, "--splashdam.console=off"))) {
+            service.awaitPage("health", "\"fraud-totals\":{\"state\":\"RUNNING\"}");
+            service.awaitPage("prometheus", "splashdam_application_commits_total{", "splashdam_store_disk_bytes{");
+
+            Result same = run("plan", "-o", "json", "--server.port=" + service.port());
+            Result edited = run("plan", "--fraud.limit-cents=5");
+
+            assertThat(same.exitCode()).as(same.err()).isZero();
+            assertThat(same.out()).startsWith("{").contains("\"differences\":[]");
+            assertThat(edited.exitCode()).as(edited.err()).isZero();
+            assertThat(edited.out()).containsPattern("app.suspects.*code");
+            service.stop();
+            assertThat(Files.readString(service.log())).doesNotContain(" WARN ", " ERROR ");
+            assertThat(Files.readAllLines(service.log())).hasSizeLessThan(200);
+            System.out.println("LINES " + Files.readString(service.log()) + edited.out());
+        }
+    }
+
+    @Test
+    void aCommandHasItsExitCode() throws Exception {
+        Result result = run("plan");
+
+        assertThat(result.exitCode()).as(result.err()).isEqualTo(3);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).startsWith("FraudApplication plan: ").contains("payments");
+    }
+
+    @Test
+    @Tag("soak")
+    void aRefusedStartHasItsExitCodeAndNoStackTrace() throws Exception {
+        Result result = run("--server.address=127.0.0.1", "--server.port=0", "--splashdam.console=off");
+
+        assertThat(result.exitCode()).as(result.out()).isEqualTo(3);
+        assertThat(result.out())
+                .contains("APPLICATION FAILED TO START", "payments")
+                .doesNotContain("\tat ");
+    }
+
+    private Result run(String... arguments) throws Exception {
+        Path out = directory.resolve("out");
+        Path err = directory.resolve("err");
+        Process process = new ProcessBuilder(command(arguments))
+                .directory(directory.toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile())
+                .start();
+        try {
+            return new Result(process.waitFor(), Files.readString(out), Files.readString(err));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static List<String> command(String... arguments) {
+        List<String> command = new ArrayList<>(JavaCommand.withClassPath("", "-jar", JAR));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+}
