@@ -57,6 +57,7 @@
     <module>tests/kafka-streams</module>
     <module>tests/cluster</module>
     <module>tests/connect</module>
+    <module>tests/frameworks/spring-boot</module>
     <module>tests/frameworks/spring-junit</module>
   </modules>
 
@@ -566,6 +567,7 @@
                 <excludeArtifact>splashdam-kafka-tests</excludeArtifact>
                 <excludeArtifact>splashdam-kafka-streams-tests</excludeArtifact>
                 <excludeArtifact>splashdam-cluster-tests</excludeArtifact>
+                <excludeArtifact>splashdam-spring-boot-tests</excludeArtifact>
                 <excludeArtifact>splashdam-spring-junit-tests</excludeArtifact>
                 <excludeArtifact>splashdam-connect-tests</excludeArtifact>
                 <excludeArtifact>splashdam-connect-worker</excludeArtifact>

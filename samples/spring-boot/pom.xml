@@ -15,7 +15,6 @@
     <spring.version>${starter.spring.version}</spring.version>
     <spring.kafka.version>${starter.spring.kafka.version}</spring.kafka.version>
     <junit.version>${starter.junit.version}</junit.version>
-    <module.test.args>-Dh2.bindAddress=127.0.0.1</module.test.args>
   </properties>
   <dependencies>
     <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-spring-boot-starter</artifactId></dependency>
@@ -26,10 +25,8 @@
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><version>${starter.boot.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -149,7 +149,6 @@ class GuestClientsIT {
                                 LogConnection.to(bootstrap, Map.of("metric.reporters", Counter.class.getName())))) {
             pipeline.serve();
             assertThat(pipeline.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
-            System.out.println("OPENED " + OPENED.size());
 
             assertThat(pipeline.app("totals").<String, Long>store("totals").get("ada"))
                     .isEqualTo(run);

@@ -3,7 +3,6 @@ package io.splashdam.spring;
 import io.splashdam.broker.console.SiteHealth;
 import io.splashdam.pipeline.internal.command.HostedService;
 import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ExitCode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -58,8 +57,6 @@ final class PipelineLifecycle implements SmartLifecycle, ApplicationRunner, Orde
         Throwable cause = null;
         try {
             service.serve(servingOrEnded::countDown);
-        } catch (InterruptedException e) {
-            cause = new PipelineFailure(new CommandFailure(ExitCode.FAILED, "the pipeline was interrupted", ""));
         } catch (CommandFailure e) {
             cause = new PipelineFailure(e);
         } catch (RuntimeException | Error e) {

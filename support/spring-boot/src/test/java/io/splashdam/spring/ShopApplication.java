@@ -26,15 +26,20 @@ class ShopApplication {
     PipelineBuilder shop(
             Database database,
             KafkaTemplate<?, ?> template,
-            @Value("${shop.store:counts}") String store,
+            @Value("${shop.next-version:false}") boolean isNextVersion,
             @Value("${shop.api-token:none}") String token) {
-        return Pipeline.builder("shop")
-                .topic("orders", 1)
+        PipelineBuilder shop = Pipeline.builder("shop");
+        if (isNextVersion) {
+            shop.sink("audit", "orders", _ -> (records, offsets) -> {}).whileServing(_ -> {
+                throw new IllegalStateException("the next version has taken over");
+            });
+        }
+        return shop.topic("orders", 1)
                 .application("sums", builder -> {
                     builder.withTypes(ShopApplication.class);
                     var orders = builder.stream("orders", Consumed.with(Serdes.String(), Serdes.String()))
                             .mapValues(item -> check(item, token));
-                    orders.groupByKey().count(Materialized.as(store));
+                    orders.groupByKey().count(Materialized.as("counts"));
                     orders.mapValues((customer, item) -> new Order(
                                     customer, MDC.get("splashdam.application") + " " + MDC.get("splashdam.task")))
                             .to("last");

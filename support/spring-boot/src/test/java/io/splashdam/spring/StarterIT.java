@@ -47,7 +47,7 @@ class StarterIT {
         };
         try (var context = start(settings)) {
             assertThat(health(context).getStatus()).isEqualTo(Status.UP);
-            assertThat(orderAndCount(context, "counts")).isEqualTo(1);
+            assertThat(orderAndCount(context)).isEqualTo(1);
             assertThat(context.getBean(JdbcTemplate.class)
                             .queryForList("SELECT context FROM last_orders", String.class))
                     .containsExactly("shop-sums 0_0");
@@ -73,7 +73,7 @@ class StarterIT {
             await().atMost(LIMIT).until(() -> !pipeline.paused().isEmpty());
             assertThat(pipeline.skip(pipeline.paused().getFirst())).isTrue();
             await().atMost(LIMIT).until(() -> health(context).getStatus().equals(Status.UP));
-            assertThat(orderAndCount(context, "counts")).isEqualTo(2);
+            assertThat(orderAndCount(context)).isEqualTo(2);
         }
     }
 
@@ -100,21 +100,19 @@ class StarterIT {
                     "--spring.ssl.bundle.pem.kafka.truststore.certificate=" + trusted.toUri(),
                     "--splashdam.exit-on-failure=false");
             try (var old = start(cluster, "--splashdam.state-dir=" + directory.resolve("old"))) {
-                assertThat(orderAndCount(old, "counts")).isEqualTo(1);
+                assertThat(orderAndCount(old)).isEqualTo(1);
                 try (var next = start(
-                        cluster,
-                        "--splashdam.state-dir=" + directory.resolve("next"),
-                        "--splashdam.properties.app.sums.application.id=shop-next",
-                        "--shop.store=totals")) {
+                        cluster, "--splashdam.state-dir=" + directory.resolve("next"), "--shop.next-version=true")) {
                     var availability = next.getBean(ApplicationAvailability.class);
                     assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
                     assertThat(health(next).getStatus()).isEqualTo(Status.UP);
                     assertThat(health(next).getDetails().toString()).contains("shop={state=WAITING");
 
-                    // The takeover is refused, because a new application would repeat the results.
+                    // The next version fails as soon as it serves.
                     old.close();
                     await().atMost(LIMIT).until(() -> availability.getLivenessState() == LivenessState.BROKEN);
                     assertThat(health(next).getStatus()).isEqualTo(Status.DOWN);
+                    assertThat(health(next).getDetails().toString()).contains("the next version has taken over");
                 }
             }
         }
@@ -166,11 +164,11 @@ class StarterIT {
         return SpringApplication.run(ShopApplication.class, all.toArray(String[]::new));
     }
 
-    private static long orderAndCount(ConfigurableApplicationContext context, String store) throws Exception {
+    private static long orderAndCount(ConfigurableApplicationContext context) throws Exception {
         send(context, "tea");
         Pipeline pipeline = context.getBean(Pipeline.class);
         assertThat(pipeline.awaitCaughtUp(LIMIT)).isTrue();
-        return pipeline.app().<String, Long>store(store).get("ada");
+        return pipeline.app().<String, Long>store("counts").get("ada");
     }
 
     @SuppressWarnings("unchecked")

@@ -10,7 +10,9 @@ import io.splashdam.pipeline.internal.recalculate.Choices;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.CommandShell;
+import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Terminal;
+import io.splashdam.streams.engine.remedy.Audience;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,7 +92,15 @@ public final class HostedService implements AutoCloseable {
      *
      * @param onServing is called when the pipeline follows its input
      */
-    public void serve(Runnable onServing) throws InterruptedException {
+    public void serve(Runnable onServing) {
+        // The framework's process has the commands of a program, so messages can name them.
+        var _ = Audience.PROGRAM.during(() -> {
+            serveUntilStopped(onServing);
+            return 0;
+        });
+    }
+
+    private void serveUntilStopped(Runnable onServing) {
         try (run) {
             if (recalculation != null) {
                 run.checks().recalculateForService(run.whileStopped(unstarted -> unstarted), recalculation);
@@ -98,6 +108,9 @@ public final class HostedService implements AutoCloseable {
             run.serve();
             onServing.run();
             run.awaitTermination();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCode.FAILED, "the pipeline was interrupted", "");
         } catch (RuntimeException e) {
             if (!(e instanceof PipelineException failure && failure.reason() == PipelineException.Reason.STOPPED)) {
                 throw withExitCode(program, e);

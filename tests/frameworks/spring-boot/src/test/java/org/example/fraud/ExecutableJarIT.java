@@ -2,11 +2,20 @@ package org.example.fraud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.JavaCommand;
+import io.splashdam.schemas.serde.SchemaSerdes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.Serializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.example.fraud.FraudApplication.Card;
+import org.example.fraud.FraudApplication.Payment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the service from Spring Boot's executable jar, whose class loader reads our classes and native libraries from nested jars. */
 @Timeout(280)
 class ExecutableJarIT {
-    private static final Path JAR = Path.of("target/fraud-service.jar").toAbsolutePath();
+    private static final Path JAR =
+            Path.of("../../../samples/spring-boot/target/fraud-service.jar").toAbsolutePath();
 
     /** Nobody else creates the inputs on an embedded broker. */
     private static final String CREATE_INPUTS = "--splashdam.properties.create.missing.topics=true";
@@ -31,8 +41,17 @@ class ExecutableJarIT {
     @Tag("soak")
     @DisabledOnOs(OS.WINDOWS)
     void planNoticesAnEditWhileTheServiceRuns() throws Exception {
-        try (Service service = Service.start(directory, command(CREATE_INPUTS, "--splashdam.console=off"))) {
-            service.awaitPage("health", "\"fraud-totals\":{\"state\":\"RUNNING\"}");
+        int port = FreePorts.next();
+        String registry = FreePorts.nextAddress();
+        List<String> command = command(
+                CREATE_INPUTS,
+                "--splashdam.console=off",
+                "--splashdam.embedded.port=" + port,
+                "--splashdam.embedded.schemas=" + registry);
+        try (Service service = Service.start(directory, command)) {
+            write(port, registry, "cards", Card.class, new Card("ada", "NO"));
+            write(port, registry, "payments", Payment.class, new Payment(200_000, "BR"));
+            service.awaitPage("health", "\"records\":1");
             service.awaitPage("prometheus", "splashdam_application_commits_total{", "splashdam_store_disk_bytes{");
 
             Result same = run("plan", "-o", "json", "--server.port=" + service.port());
@@ -45,7 +64,6 @@ class ExecutableJarIT {
             service.stop();
             assertThat(Files.readString(service.log())).doesNotContain(" WARN ", " ERROR ");
             assertThat(Files.readAllLines(service.log())).hasSizeLessThan(200);
-            System.out.println("LINES " + Files.readString(service.log()) + edited.out());
         }
     }
 
@@ -69,6 +87,16 @@ class ExecutableJarIT {
                 .doesNotContain("\tat ");
     }
 
+    private static <T> void write(int port, String registry, String topic, Class<T> type, T value) throws Exception {
+        Map<String, Object> settings =
+                Map.of("bootstrap.servers", "127.0.0.1:" + port, "schema.registry.url", "http://" + registry);
+        Serializer<T> values = SchemaSerdes.avro(type).serializer();
+        values.configure(settings, false);
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), values)) {
+            producer.send(new ProducerRecord<>(topic, "4711", value)).get();
+        }
+    }
+
     private Result run(String... arguments) throws Exception {
         Path out = directory.resolve("out");
         Path err = directory.resolve("err");
@@ -87,6 +115,7 @@ class ExecutableJarIT {
     private static List<String> command(String... arguments) {
         List<String> command = new ArrayList<>(JavaCommand.withClassPath("", "-jar", JAR));
         command.addAll(List.of(arguments));
+        command.add("--spring.datasource.url=jdbc:h2:mem:fraud");
         return command;
     }
 }
