@@ -60,6 +60,11 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
         }
     }
 
+    /** Shows the health and the metrics of an application on a {@linkplain Site#withoutServer site without a server}, which needs no logins. */
+    public static void monitor(KafkaStreams app, Site site) {
+        site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class), HttpUsers.EVERYONE));
+    }
+
     @Override
     public void close() {
         server.close();

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +26,12 @@ import org.slf4j.LoggerFactory;
  * Holds the log that the settings of a pipeline name: a broker in this process, or a cluster. Owned by the main thread.
  *
  * @param where the fields of the line {@code running} that describe the log
+ * @param broker null for a cluster
  * @param isSnapshot true for the copy of a log that a service uses
  * @param onClose closes the broker
  */
-record OpenedLog(LogConnection connection, String where, boolean isSnapshot, Runnable onClose)
-        implements AutoCloseable {
+record OpenedLog(
+        LogConnection connection, String where, @Nullable Splashdam broker, boolean isSnapshot, Runnable onClose) implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OpenedLog.class);
 
     /** Opens a log that is only read. If a service uses the data directory, the result is a copy that ends with this object. */
@@ -53,7 +55,7 @@ record OpenedLog(LogConnection connection, String where, boolean isSnapshot, Run
             LogConnection connection = Embedded.on(copy.splashdam());
             // Nothing else would end the transactions that were open at the moment of the copy.
             connection.unwrap(LogClient.class).admin().fence(any -> true);
-            return new OpenedLog(connection, "data=" + data, true, copy::close);
+            return new OpenedLog(connection, "data=" + data, copy.splashdam(), true, copy::close);
         } catch (RuntimeException e) {
             copy.close();
             throw e;
@@ -67,6 +69,12 @@ record OpenedLog(LogConnection connection, String where, boolean isSnapshot, Run
         return of(definition.settings(), broker, false);
     }
 
+    /** Returns the log of a broker that stays open. */
+    static OpenedLog on(Splashdam broker) {
+        String data = broker.directory().map(Path::toString).orElse("memory");
+        return new OpenedLog(Embedded.on(broker), "data=" + data + servers(broker), broker, false, () -> {});
+    }
+
     /** @param isForPlan true to create no directory, and to open neither the console nor the port of {@code listen} */
     static OpenedLog of(PipelineSettings settings, boolean isForPlan) {
         return of(settings, settings.broker(), isForPlan);
@@ -77,7 +85,7 @@ record OpenedLog(LogConnection connection, String where, boolean isSnapshot, Run
         if (data == null) {
             settings.broker().keySet().forEach(key -> log.warn("broker.{} has no effect without --embedded", key));
             String bootstrap = String.valueOf(settings.bootstrap());
-            return new OpenedLog(LogConnection.to(bootstrap, Map.of()), "kafka=" + bootstrap, false, () -> {});
+            return new OpenedLog(LogConnection.to(bootstrap, Map.of()), "kafka=" + bootstrap, null, false, () -> {});
         }
         Splashdam splashdam = open(data, settings, broker, isForPlan);
         try {
@@ -85,7 +93,7 @@ record OpenedLog(LogConnection connection, String where, boolean isSnapshot, Run
             Integer port = settings.listen();
             String kafka = port == null || isForPlan ? "" : "kafka=" + splashdam.listen(port) + " ";
             return new OpenedLog(
-                    Embedded.on(splashdam), kafka + "data=" + data + servers(splashdam), false, splashdam::close);
+                    Embedded.on(splashdam), kafka + "data=" + data + servers(splashdam), splashdam, false, splashdam::close);
         } catch (RuntimeException e) {
             splashdam.close();
             throw e;
