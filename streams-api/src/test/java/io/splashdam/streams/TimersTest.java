@@ -84,6 +84,38 @@ class TimersTest {
     }
 
     @Test
+    void anOrderWhosePaymentMayHaveBeenRemovedIsNotReported() {
+        settings.put("windows.open.ms", ofMinutes(60).toMillis());
+        start(input("orders").notFollowedBy(input("payments"), ofMinutes(30)));
+        pipe("payments", "removed", 5);
+        pipe("payments", "kept", 25);
+        pipe("payments", "other", 100);
+
+        pipe("orders", "removed", 0);
+        pipe("orders", "kept", 20);
+        pipe("orders", "unpaid", 20);
+
+        assertThat(out.readKeyValuesToMap()).containsOnlyKeys("unpaid");
+    }
+
+    @Test
+    void aKeyKeepsOnlyItsLatestPayments() {
+        settings.put("windows.open.ms", Long.MAX_VALUE);
+        start(input("orders").notFollowedBy(input("payments"), ofMinutes(1), Timed.as("unpaid")));
+        for (int minute = 10; minute <= 1_000; minute += 10) {
+            pipe("payments", "ann", minute);
+        }
+
+        for (int minute : new int[] {10, 900, 905}) {
+            pipe("orders", "ann", minute);
+        }
+
+        assertThat(out.readValuesToList()).containsExactly("at 905");
+        assertThat(driver.<String, byte[]>getKeyValueStore("unpaid-state").get("ann"))
+                .hasSizeLessThan(1_100);
+    }
+
+    @Test
     void eachSilenceIsReportedOnceWithTheLastRecord() {
         start(input("beats").silentFor(ofMinutes(5)));
         for (int minute : new int[] {0, 5, 11, 13, 12}) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds what {@link MissingFollowers} knows about a key: the numbers of its waiting records, and the times of its followers. Followers that are at
- * most one duration apart form a series, of which only the ends matter.
+ * most one duration apart form a series, of which only the ends matter. A series from -1 stands for all that have been merged by {@link #limit}.
  *
  * <pre>
  *   -2:8  first number:8  next number:8  ( first follower:8  last follower:8 )*
@@ -24,6 +24,9 @@ final class FollowerState {
     static final long NONE = -1;
 
     private static final long MARK = -2;
+
+    /** Each call reads and writes all series of its key. */
+    private static final int MAX_SERIES = 64;
 
     /** All waiting records have a number from this one to {@link #nextNumber} (exclusive). */
     long firstNumber;
@@ -91,7 +94,26 @@ final class FollowerState {
     }
 
     boolean isFollowed(long timeMs) {
-        return followers.stream().anyMatch(each -> each.firstMs - withinMs <= timeMs && timeMs <= each.lastMs);
+        for (Series each : followers) {
+            long firstMs = each.firstMs == NONE ? each.lastMs : each.firstMs;
+            if (firstMs - withinMs <= timeMs && timeMs <= each.lastMs) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Merges the oldest series while there are too many, as far as they end before a time. */
+    void limit(long beforeMs) {
+        while (followers.size() > MAX_SERIES && followers.get(1).lastMs < beforeMs) {
+            followers.removeFirst();
+            followers.set(0, new Series(NONE, followers.getFirst().lastMs));
+        }
+    }
+
+    /** Returns true if the followers of a time have been merged. */
+    boolean isUnknown(long timeMs) {
+        return !followers.isEmpty() && followers.getFirst().firstMs == NONE && timeMs <= oldestEndMs();
     }
 
     /** Returns the time of the last follower of the oldest series, or {@link #NONE}. */

@@ -23,6 +23,11 @@ public interface KeyFunction {
         return false;
     }
 
+    /** Returns false if the end of the input need not advance the time to a timer. */
+    default boolean isDueAtEnd(Timer timer) {
+        return true;
+    }
+
     /** Returns false if the timers that timers set come to an end when the input has ended. */
     default boolean mayRepeatTimers() {
         return true;

@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.timer.KeyTimers.Timer;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the states and timers of the keys, and keeps the queues in step with the timers. Owned by the task's thread. */
@@ -93,12 +94,13 @@ final class KeyStores {
     }
 
     /** Returns the time of the last queued record or event-time timer, or -1. Reads all timers, because the queue has only the first of each key. */
-    long lastEventTimeMs() {
-        long lastMs = byEventTime.lastMs(entry -> true);
+    long lastEventTimeMs(Predicate<Timer> isCounted) {
+        long lastMs = byEventTime.lastMs(entry ->
+                DueQueue.isFurtherTimer(entry) ? isCounted.test(timersOf(entry).getFirst()) : !DueQueue.isTimer(entry));
         try (StateCursor cursor = timers.all()) {
             while (cursor.next()) {
                 for (Timer timer : KeyTimers.of(cursor.value()).timers()) {
-                    lastMs = timer.clock() == Clock.EVENT_TIME
+                    lastMs = timer.clock() == Clock.EVENT_TIME && isCounted.test(timer)
                             ? Math.max(lastMs, timer.time().toEpochMilli())
                             : lastMs;
                 }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.timer;
 
+import io.splashdam.broker.config.setting.NumericSetting;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -18,8 +19,8 @@ import java.util.function.Function;
 
 /**
  * Implements {@code notFollowedBy}. A follower is a record without a value. Each other record waits in a timer of its own, whose name has a number.
- * A follower is remembered for one duration, because a record may have the same timestamp or arrive late. If the records have another input,
- * it is also remembered until that input has passed it.
+ * A follower is remembered for one duration and for {@code windows.open.ms}, because a record may arrive late. If the records have another input,
+ * it is also remembered until that input has passed it. A record whose follower may have been removed is late, and is not forwarded.
  *
  * <p>Owned by the task's thread.
  */
@@ -27,7 +28,11 @@ public final class MissingFollowers implements KeyFunction {
     private static final String DEADLINE = "deadline";
     private static final String CLEANUP = "cleanup";
 
+    /** A follower that is kept for this long needs no timer. */
+    private static final long FOREVER_MS = Long.MAX_VALUE / 8;
+
     private final long withinMs;
+    private final long keptMs;
     private final Codec<?> values;
     private final TimerClock clock;
     private final ByteSink buffer = new ByteSink(256);
@@ -35,8 +40,14 @@ public final class MissingFollowers implements KeyFunction {
     /** The time of the newest follower that the task has removed. */
     private long forgottenMs = FollowerState.NONE;
 
+    /** True if the last record that was no follower could not be decided. */
+    private boolean wasUndecided;
+
     public MissingFollowers(long withinMs, OperatorContext context, TimerOperator.Config config) {
         this.withinMs = withinMs;
+        long openMs =
+                NumericSetting.number("windows.open.ms", context.appConfigs().get("windows.open.ms"), 0);
+        this.keptMs = withinMs + Math.min(FOREVER_MS, openMs);
         this.values = context.storeValueCodec(config.queueStore());
         TaskProgress progress = context.progress();
         this.clock = progress.clock().timerClock(context.name());
@@ -81,9 +92,14 @@ public final class MissingFollowers implements KeyFunction {
         if (value.isNull()) {
             cancelFollowed(timeMs, state, key);
             state.addFollower(timeMs);
-            key.setTimer(CLEANUP, Instant.ofEpochMilli(state.oldestEndMs() + withinMs));
-        } else if (!state.isFollowed(timeMs)) {
-            addWaiting(new Waiting(timeMs, value.toArray(values, buffer)), state, key);
+            state.limit(clock.othersReadMs());
+            cleanUpAt(state.oldestEndMs() + keptMs, key);
+        } else {
+            boolean isFollowed = state.isFollowed(timeMs);
+            wasUndecided = !isFollowed && (timeMs <= forgottenMs || state.isUnknown(timeMs));
+            if (!isFollowed && !wasUndecided) {
+                addWaiting(new Waiting(timeMs, value.toArray(values, buffer)), state, key);
+            }
         }
         write(state, key);
     }
@@ -125,12 +141,17 @@ public final class MissingFollowers implements KeyFunction {
     private void cleanUp(FollowerState state, KeyCall key) {
         long nowMs = key.eventTime().toEpochMilli();
         long readMs = key.hasInputEnded() ? Long.MAX_VALUE : clock.othersReadMs();
-        onForgotten(state.forget(endMs -> endMs + withinMs <= nowMs && endMs < readMs));
+        onForgotten(state.forget(endMs -> endMs + keptMs <= nowMs && endMs < readMs));
         long endMs = state.oldestEndMs();
         if (endMs != FollowerState.NONE) {
             // While the other input is behind, the intervals double.
-            long nextMs = endMs + withinMs > nowMs ? endMs + withinMs : nowMs + (nowMs - endMs) + 1;
-            key.setTimer(CLEANUP, Instant.ofEpochMilli(nextMs));
+            cleanUpAt(endMs + keptMs > nowMs ? endMs + keptMs : nowMs + (nowMs - endMs) + 1, key);
+        }
+    }
+
+    private void cleanUpAt(long timeMs, KeyCall key) {
+        if (keptMs < FOREVER_MS) {
+            key.setTimer(CLEANUP, Instant.ofEpochMilli(timeMs));
         }
     }
 
@@ -150,12 +171,18 @@ public final class MissingFollowers implements KeyFunction {
 
     @Override
     public boolean suffersFromLate(Field value, long timestampMs) {
-        return value.isNull() || timestampMs <= forgottenMs;
+        return value.isNull() || wasUndecided;
     }
 
     @Override
     public boolean hasResult(Timer timer) {
         return !timer.name().equals(CLEANUP);
+    }
+
+    /** Time would otherwise jump by {@code windows.open.ms}. */
+    @Override
+    public boolean isDueAtEnd(Timer timer) {
+        return hasResult(timer) || keptMs == withinMs;
     }
 
     @Override

@@ -252,7 +252,7 @@ public final class TimerOperator implements Operator {
             long lastMs = end == End.RECORDS ? stores.byEventTime.lastMs(entry -> !DueQueue.isTimer(entry)) : -1;
             if (lastMs < 0 && (end == End.RECORDS || !function.mayRepeatTimers())) {
                 end = End.TIMERS;
-                lastMs = stores.lastEventTimeMs();
+                lastMs = stores.lastEventTimeMs(function::isDueAtEnd);
             }
             if (lastMs < 0) {
                 end = End.NONE;

@@ -78,7 +78,13 @@ final class Deployment {
                 id,
                 planned.topology(),
                 exchange,
-                Pipeline.serdes(values, Map.of("exchange.buffer.bytes", bufferBytes)),
+                Pipeline.serdes(
+                        values,
+                        Map.of(
+                                "exchange.buffer.bytes",
+                                bufferBytes,
+                                "windows.open.ms",
+                                pipeline.followersKeptMs().get())),
                 oneOf(0, 1 << 20, 1 << 20),
                 oneOf(100, 1_000, 1 << 20),
                 oneOf(10, 100, 300));

@@ -36,6 +36,7 @@ import org.apache.kafka.common.serialization.Serdes;
  * @param inputs the topics that no application writes
  * @param outputs the topics whose records are compared
  * @param inputWaitMs {@code late.records.wait.ms} of all applications; 0 unless a scenario sets it
+ * @param followersKeptMs {@code windows.open.ms} for {@code notFollowedBy}. The planner does not get it, so it keeps no windows open
  */
 record Pipeline(
         Map<String, ProcessorTopology> applications,
@@ -45,7 +46,8 @@ record Pipeline(
         List<String> description,
         MovedKeys moved,
         Announcements announcements,
-        AtomicLong inputWaitMs) {
+        AtomicLong inputWaitMs,
+        AtomicLong followersKeptMs) {
     /** The application that copies {@link #RAW} to {@link #TIMED}. */
     static final String LOADER = "loader";
 
@@ -78,6 +80,7 @@ record Pipeline(
                 new ArrayList<>(),
                 new MovedKeys(),
                 new Announcements(),
+                new AtomicLong(),
                 new AtomicLong());
     }
 

@@ -49,8 +49,13 @@ final class RandomTimers {
 
     /** Returns a generator for {@link Deliveries}. Before a freeze, records are so far apart that the wall clock passes none in a pause. */
     static RandomTimers forDeliveries(Random random, Deliveries.Kind kind, long nowMs) {
-        return new RandomTimers(
+        var timers = new RandomTimers(
                 random, InputShape.ofDeliveries(nowMs), false, kind == Deliveries.Kind.FREEZE ? 100 : 1);
+        if (kind == Deliveries.Kind.LATE_BATCH) {
+            // As in a pipeline. Otherwise a late order could not know whether its payment has been removed.
+            timers.pipeline.followersKeptMs().set(Long.MAX_VALUE);
+        }
+        return timers;
     }
 
     private RandomTimers(Random random, InputShape shape, boolean mayHaveWindows, int scale) {

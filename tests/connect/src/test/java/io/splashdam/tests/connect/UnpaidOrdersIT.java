@@ -68,8 +68,10 @@ class UnpaidOrdersIT {
             assertThat(alerts).singleElement().asString().contains("\"order\":\"o1\"");
             assertThat(call(HttpRequest.newBuilder(address("stores/orders/o2"))))
                     .contains("paid");
-            assertThat(call(HttpRequest.newBuilder(address("stores/unpaid-timers/o2"))))
-                    .contains("cleanup", "EVENT_TIME");
+            send(event("e4", "o3", "placed", Instant.now()));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(call(HttpRequest.newBuilder(address("stores/unpaid-timers/o3"))))
+                            .contains("deadline", "EVENT_TIME"));
         } finally {
             receiver.stop(0);
         }
