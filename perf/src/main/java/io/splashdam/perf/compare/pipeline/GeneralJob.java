@@ -146,6 +146,20 @@ enum GeneralJob implements PipelineJob {
         public List<String> javaOptions() {
             return List.of("-Xmx256m");
         }
+    },
+
+    SILENCES("A timer for every other row") {
+        @Override
+        public List<String> generate(Path directory, long rows) throws IOException {
+            return Beats.generate(directory, rows, false);
+        }
+    },
+
+    HOTKEY("Timers with a key that has half of the rows") {
+        @Override
+        public List<String> generate(Path directory, long rows) throws IOException {
+            return Beats.generate(directory, rows, true);
+        }
     };
 
     private static final long START_MS = PipelineJob.timeOf(0).toEpochMilli();

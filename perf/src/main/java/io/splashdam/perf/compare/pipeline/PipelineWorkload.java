@@ -14,7 +14,9 @@ record PipelineWorkload(PipelineJob job, FlinkState state) {
                     Stream.of(
                             new PipelineWorkload(GeneralJob.VISITS, FlinkState.HEAP),
                             new PipelineWorkload(GeneralJob.PAYMENTS, FlinkState.HEAP),
-                            new PipelineWorkload(GeneralJob.ACCOUNTS, FlinkState.ROCKSDB)))
+                            new PipelineWorkload(GeneralJob.ACCOUNTS, FlinkState.ROCKSDB),
+                            new PipelineWorkload(GeneralJob.SILENCES, FlinkState.HEAP),
+                            new PipelineWorkload(GeneralJob.HOTKEY, FlinkState.HEAP)))
             .toList();
 
     /** Returns a name such as {@code pipeline-revenue-heap} or {@code general-visits-heap}. */

@@ -4,6 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
+import org.apache.flink.api.common.functions.OpenContext;
+import org.apache.flink.api.common.state.ValueState;
+import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.connector.file.src.FileSource;
@@ -15,10 +18,11 @@ import org.apache.flink.shaded.jackson2.com.fasterxml.jackson.databind.ObjectRea
 import org.apache.flink.shaded.jackson2.com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
 import org.apache.flink.streaming.api.windowing.assigners.EventTimeSessionWindows;
 import org.apache.flink.util.Collector;
 
-/** Calculates the results of {@code visits} or {@code accounts} with Flink. The arguments are that name and the state backend. */
+/** Calculates the results of {@code visits}, {@code accounts}, {@code silences} or {@code hotkey} with Flink. The arguments are that name and the state backend. */
 public final class FlinkGeneral {
     private static final ObjectReader CLICKS = new ObjectMapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -34,9 +38,16 @@ public final class FlinkGeneral {
 
     public record Booking(String account, long cents) {}
 
+    public record Beat(String device, long ms, int battery) {}
+
     public static void main(String[] args) throws Exception {
         var flink = FlinkJob.environment(args[1]);
-        (args[0].equals("visits") ? visits(flink) : accounts(flink)).sinkTo(FlinkJob.lines("out"));
+        DataStream<String> results = switch (args[0]) {
+            case "visits" -> visits(flink);
+            case "accounts" -> accounts(flink);
+            default -> silences(flink);
+        };
+        results.sinkTo(FlinkJob.lines("out"));
         flink.execute(args[0]);
     }
 
@@ -76,5 +87,44 @@ public final class FlinkGeneral {
                 .reduce((sum, booking) -> new Booking(sum.account(), sum.cents() + booking.cents()))
                 .filter(sum -> sum.cents() > 1_000_000)
                 .map(sum -> "{\"account\":\"" + sum.account() + "\",\"cents\":" + sum.cents() + "}");
+    }
+
+    private static DataStream<String> silences(StreamExecutionEnvironment flink) {
+        var format = CsvReaderFormat.forSchema(CsvSchema.emptySchema().withHeader(), TypeInformation.of(Beat.class));
+        var file = FileSource.forRecordStreamFormat(format, FlinkJob.file("beats.csv")).build();
+        var time = WatermarkStrategy.<Beat>forMonotonousTimestamps().withTimestampAssigner((beat, previous) -> beat.ms());
+        return flink.fromSource(file, time, "beats")
+                .keyBy(Beat::device)
+                .process(new Silence())
+                .filter(beat -> beat.battery() == 0)
+                .map(beat -> "{\"device\":\"" + beat.device() + "\",\"ms\":" + beat.ms() + "}");
+    }
+
+    /** Forwards the last beat before a silence. The beats are sorted, so they need no buffer. */
+    private static final class Silence extends KeyedProcessFunction<String, Beat, Beat> {
+        private static final long SILENCE_MS = Duration.ofMinutes(40).toMillis();
+
+        private transient ValueState<Beat> last;
+
+        @Override
+        public void open(OpenContext context) {
+            last = getRuntimeContext().getState(new ValueStateDescriptor<>("last", Beat.class));
+        }
+
+        @Override
+        public void processElement(Beat beat, Context context, Collector<Beat> silent) throws IOException {
+            Beat before = last.value();
+            if (before != null) {
+                context.timerService().deleteEventTimeTimer(before.ms() + SILENCE_MS);
+            }
+            last.update(beat);
+            context.timerService().registerEventTimeTimer(beat.ms() + SILENCE_MS);
+        }
+
+        @Override
+        public void onTimer(long timeMs, OnTimerContext context, Collector<Beat> silent) throws IOException {
+            silent.collect(last.value());
+            last.clear();
+        }
     }
 }

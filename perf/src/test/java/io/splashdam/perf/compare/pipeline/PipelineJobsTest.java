@@ -41,7 +41,12 @@ class PipelineJobsTest {
         assertThat(selectedBy("pipeline-delays")).containsExactly("pipeline-delays-heap", "pipeline-delays-rocksdb");
         assertThat(selectedBy("pipeline-revenue-heap")).containsExactly("pipeline-revenue-heap");
         assertThat(selectedBy("general"))
-                .containsExactly("general-visits-heap", "general-payments-heap", "general-accounts-rocksdb");
+                .containsExactly(
+                        "general-visits-heap",
+                        "general-payments-heap",
+                        "general-accounts-rocksdb",
+                        "general-silences-heap",
+                        "general-hotkey-heap");
         assertThat(selectedBy("pipe")).isEmpty();
     }
 
