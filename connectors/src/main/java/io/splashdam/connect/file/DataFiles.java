@@ -296,7 +296,9 @@ public final class DataFiles implements RereadableSourceConnector {
 
     @Override
     public Set<Trait> traits() {
-        return folder == null ? Set.of(Trait.TEXT_KEYS) : Set.of(Trait.TEXT_KEYS, Trait.CONSUMES_ORIGIN);
+        return folder == null
+                ? Set.of(Trait.TEXT_KEYS, Trait.EXPORTS)
+                : Set.of(Trait.TEXT_KEYS, Trait.EXPORTS, Trait.CONSUMES_ORIGIN);
     }
 
     @Override

@@ -36,7 +36,12 @@ public interface SourceConnector extends Connector {
          */
         COPIES_LOG,
         /** Reading changes the origin, for example by moving files. A copy of the pipeline would take input away from the original. */
-        CONSUMES_ORIGIN
+        CONSUMES_ORIGIN,
+        /**
+         * The source delivers exports, such as nightly files, so it can be quiet although events happen. Timers take its input as
+         * complete only up to its newest record, also in a service.
+         */
+        EXPORTS
     }
 
     /** Says what the readers of a topic do with a record that repeats an earlier one, or is a later version of it. */

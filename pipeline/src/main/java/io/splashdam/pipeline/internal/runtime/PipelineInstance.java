@@ -136,7 +136,9 @@ public final class PipelineInstance implements AutoCloseable {
         this.offsetCopies = new GroupOffsets.Copies(logClient);
         parts.parts().forEach(this::addOffsetCopy);
         connectors.onChange(signals::onChange);
-        apps.forEach(app -> app.describeInput(this::isInputComplete, paused::isService));
+        var sources = new TopicSources(parts, connectors.hold());
+        apps.forEach(app ->
+                app.describeInput(this::isInputComplete, paused::isService, sources::hasExports, sources::copiedMs));
     }
 
     private void addOffsetCopy(Part part) {

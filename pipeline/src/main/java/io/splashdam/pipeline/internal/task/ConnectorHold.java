@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the connectors of a runner from copying records until their pipeline is ready for them. Thread-safe. */
 public final class ConnectorHold {
+    private static final Set<ConnectorState> PASSIVE = Set.of(ConnectorState.EXHAUSTED, ConnectorState.STANDBY);
+
     private final List<ConnectorTask> tasks = new CopyOnWriteArrayList<>();
     private final Map<String, PendingReplacement> replacements = new HashMap<>();
     private @Nullable TargetOwner owner;
@@ -124,16 +126,26 @@ public final class ConnectorHold {
         });
     }
 
+    /** Returns the least {@link SourceTask#copiedMs} of some sources. Those that have ended or run in another process do not count. */
+    public long copiedMs(Set<String> names) {
+        long leastMs = Long.MAX_VALUE;
+        for (ConnectorTask task : tasks) {
+            if (task instanceof SourceTask source && names.contains(task.name) && !PASSIVE.contains(task.state())) {
+                leastMs = Math.min(leastMs, source.copiedMs());
+            }
+        }
+        return leastMs;
+    }
+
     /** Returns a test for whether the sources that run in this process have committed what they can read now. */
     public BooleanSupplier sourcesCaughtUp() {
         // The poll that is in progress may have missed the latest data.
         Map<ConnectorTask, Long> wanted = tasks.stream()
                 .filter(ConnectorTask::isSource)
                 .collect(Collectors.toMap(task -> task, task -> task.idlePolls() + 2));
-        Set<ConnectorState> passive = Set.of(ConnectorState.EXHAUSTED, ConnectorState.STANDBY);
         return () -> wanted.entrySet().stream()
                 .allMatch(each -> each.getKey().idlePolls() >= each.getValue()
-                        || passive.contains(each.getKey().status().state()));
+                        || PASSIVE.contains(each.getKey().status().state()));
     }
 
     private ConnectorTask task(String name) {

@@ -128,7 +128,7 @@ public abstract class ConnectorTask implements Runnable {
         return true;
     }
 
-    /** Returns false while a source copies a backlog, such as that of an outage, or is in a slow poll. Called by any thread. */
+    /** Returns false while a source copies a backlog, such as that of an outage. Called by any thread. */
     boolean isCurrent() {
         return true;
     }

@@ -41,9 +41,6 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
     private static final int MAX_SHOWN_OFFSETS = 3;
     private static final int RUN_RECORDS = 256;
 
-    /** Timers wait twice as long for records on their way. The records of a longer poll could miss them. */
-    private static final long MAX_CURRENT_POLL_MS = 1_000;
-
     private final String applicationId;
     private final String topic;
     private final SourceConnector connector;
@@ -74,8 +71,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     private volatile boolean isCurrent;
 
-    /** When the first poll began whose records have not been committed. */
-    private volatile long pollingSinceMs = Long.MAX_VALUE;
+    private volatile long copiedMs = -1;
 
     /** What the last poll has returned. */
     private boolean hasBacklog;
@@ -226,7 +222,7 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             beginSnapshot();
         }
         run = null;
-        pollingSinceMs = Math.min(pollingSinceMs, clock.millis());
+        long polledMs = clock.millis();
         hasBacklog = open.poll(this, Math.min(settings.commitBytes(false), maxCommitBytes() - pendingBytes));
         isCurrent = isCurrent && !hasBacklog;
         hasEnded = settings.isOnce() && !hasBacklog;
@@ -238,20 +234,20 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
         boolean isAll = pendingBytes == before && hadChanged == offsets.hasChanged();
         if (pendingBytes == 0 && !offsets.hasChanged() && !endsSnapshot) {
             clearPending();
-            onAllCommitted();
+            onAllCommitted(polledMs);
             return false;
         }
         if (isAll || endsSnapshot || isDue() || hasEnded) {
             commit(open);
-            onAllCommitted();
+            onAllCommitted(polledMs);
         }
         return true;
     }
 
-    /** Called when all records that the source has passed on are committed. */
-    private void onAllCommitted() {
-        pollingSinceMs = Long.MAX_VALUE;
+    /** Called when all records that the source has passed on are committed, with the time at which its last poll began. */
+    private void onAllCommitted(long polledMs) {
         if (!hasBacklog) {
+            copiedMs = polledMs;
             hasCopiedExistingInput = true;
             isCurrent = true;
         }
@@ -264,7 +260,12 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
 
     @Override
     boolean isCurrent() {
-        return isCurrent && clock.millis() - MAX_CURRENT_POLL_MS <= pollingSinceMs;
+        return isCurrent;
+    }
+
+    /** Returns the time at which the origin had no record that is not committed by now, or -1. Called by any thread. */
+    long copiedMs() {
+        return copiedMs;
     }
 
     private boolean isDue() {

@@ -10,7 +10,9 @@ import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.RunOptions;
 import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector.Trait;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
@@ -19,6 +21,8 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Timed;
 import io.splashdam.streams.state.Stores;
 import java.nio.file.Path;
@@ -26,6 +30,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -224,6 +231,119 @@ class AbsenceIT {
         assertThat(alerts).containsExactly("bob");
     }
 
+    @Test
+    void aSourceHasBeenReadOnlyUpToItsLastPoll() throws Exception {
+        var payments = new Payments(Set.of());
+        PipelineBuilder definition = withQuietOrders(payments).set("source.payments.poll.interval.ms", 3_600_000);
+        try (Pipeline service = definition.build(Embedded.on(splashdam))) {
+            service.serve();
+            long orderedMs = orderAndAwaitSilence();
+            payments.deliver("ann", orderedMs + 50);
+            awaitAlertOfBob(service);
+        }
+
+        assertThat(alerts).containsExactlyInAnyOrder("silent ann", "silent bob", "bob");
+    }
+
+    @Test
+    void aServiceWaitsForTheNextExportOfThePayments() throws Exception {
+        var payments = new Payments(Set.of(Trait.EXPORTS));
+        try (Pipeline service = serve(withQuietOrders(payments))) {
+            long orderedMs = orderAndAwaitSilence();
+            payments.deliver("ann", orderedMs + 50);
+            payments.deliver("other", orderedMs + 500);
+            awaitAlertOfBob(service);
+        }
+
+        assertThat(alerts).containsExactlyInAnyOrder("silent ann", "silent bob", "bob");
+    }
+
+    /** The silences do not depend on the payments. They show that the wall clock has passed the deadlines of the payments. */
+    private PipelineBuilder withQuietOrders(Payments payments) {
+        return alerting(builder -> {
+                    var orders = input(builder, "orders").groupByKey();
+                    var paid = input(builder, "payments").groupByKey();
+                    return orders.silentFor(Duration.ofSeconds(1))
+                            .selectKey((customer, order) -> "silent " + customer)
+                            .merge(orders.notFollowedBy(paid, Duration.ofMillis(100)));
+                })
+                .source("payments", payments)
+                .set("late.records.wait.ms", 200);
+    }
+
+    private long orderAndAwaitSilence() {
+        long orderedMs = System.currentTimeMillis();
+        write("orders", "ann", "tea", orderedMs);
+        write("orders", "bob", "tea", orderedMs);
+        await().atMost(Duration.ofSeconds(30)).until(() -> alerts.containsAll(List.of("silent ann", "silent bob")));
+        return orderedMs;
+    }
+
+    private void awaitAlertOfBob(Pipeline service) throws InterruptedException {
+        await().atMost(Duration.ofSeconds(30)).until(() -> alerts.contains("bob"));
+        assertThat(service.app("watch").awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+    }
+
+    private static final class Payments implements SourceConnector {
+        private final Set<Trait> traits;
+        private final Queue<SourceRecord> waiting = new ConcurrentLinkedQueue<>();
+        private volatile Runnable wakeUp = () -> {};
+
+        Payments(Set<Trait> traits) {
+            this.traits = traits;
+        }
+
+        void deliver(String customer, long timeMs) {
+            waiting.add(new SourceRecord(-1, timeMs, customer.getBytes(UTF_8), new byte[1], List.of()));
+            wakeUp.run();
+        }
+
+        @Override
+        public Set<Trait> traits() {
+            return traits;
+        }
+
+        @Override
+        public Source open(Context context) {
+            wakeUp = context.wakeUp();
+            return (output, maxBytes) -> {
+                while (!waiting.isEmpty()) {
+                    output.add("payments", waiting.remove());
+                }
+                return false;
+            };
+        }
+    }
+
+    @Test
+    void anOrderFindsItsPaymentDaysLater() throws Exception {
+        PipelineBuilder definition = ofOneStream().set("late.records.max.percent", 100);
+        write("events ann paid 02T10:05", "events eve placed 05T12:00");
+        run(definition);
+        write("events ann placed 02T10:00", "events cat placed 02T10:00");
+        run(definition);
+
+        assertThat(alerts).containsExactly("cat");
+    }
+
+    /** The orders have fewer partitions than the payments, so they pass an exchange. */
+    @Test
+    void windowsOfTheSameTopicDoNotDelayAlerts() throws Exception {
+        splashdam.client().createTopic("few", 1, Map.of());
+        PipelineBuilder definition = alerting(builder -> {
+                    var orders = input(builder, "few").groupByKey();
+                    orders.windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
+                            .count();
+                    return orders.notFollowedBy(input(builder, "payments").groupByKey(), Duration.ofMillis(100));
+                })
+                .set("late.records.wait.ms", 200);
+        try (Pipeline service = serve(definition)) {
+            write("few", "ann", "tea", System.currentTimeMillis());
+
+            await().atMost(Duration.ofSeconds(15)).until(() -> !alerts.isEmpty());
+        }
+    }
+
     private PipelineBuilder ofOneStream() {
         return alerting(builder -> {
             var events = input(builder, "events");
@@ -249,7 +369,7 @@ class AbsenceIT {
                 records.forEach(alert -> alerts.add(TEXT.deserializer().deserialize("alerts", alert.key())));
         return Pipeline.builder("shop")
                 .topic("alerts", 1)
-                .application("watch", builder -> results.apply(builder).to("alerts"))
+                .application("watch", builder -> results.apply(builder).to("alerts", Produced.with(TEXT, TEXT)))
                 .sink("alerts", pager);
     }
 

@@ -15,11 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
-/** Reads the commits of other tasks for the {@link IdleOperator}s of a thread, which never waits for the log. */
+/** Reads the commits of other tasks for the {@link IdleOperator}s and the timers of a thread, which never waits for the log. */
 final class CommittedTimes {
     private static final long INTERVAL_MS = 1_000;
 
     private final LogClient logClient;
+    private final String applicationId;
+    private final ApplicationClock clock;
     private Executor executor = Runnable::run;
     private CompletableFuture<Map<String, List<CommitMetadata>>> reading = completedFuture(Map.of());
     private long checkedMs;
@@ -27,8 +29,10 @@ final class CommittedTimes {
     /** The wall clock of a test driver jumps, and is unrelated to the timestamps. */
     private boolean isDriver = true;
 
-    CommittedTimes(LogClient logClient) {
+    CommittedTimes(LogClient logClient, String applicationId, ApplicationClock clock) {
         this.logClient = logClient;
+        this.applicationId = applicationId;
+        this.clock = clock;
     }
 
     void attach(Executor reader) {
@@ -51,23 +55,30 @@ final class CommittedTimes {
                 needed.addAll(operator.takeNeededApplications());
             }
         }
-        reading = needed.isEmpty()
+        boolean needsInputs = tasks.stream().anyMatch(task -> task.clock().awaitsExport());
+        reading = needed.isEmpty() && !needsInputs
                 ? completedFuture(Map.of())
-                : CompletableFuture.supplyAsync(
-                                () -> needed.stream().collect(Collectors.toMap(id -> id, this::read)), executor)
+                : CompletableFuture.supplyAsync(() -> read(needed, needsInputs), executor)
                         .exceptionally(failure -> Map.of());
     }
 
+    private Map<String, List<CommitMetadata>> read(Set<String> applicationIds, boolean needsInputs) {
+        if (needsInputs) {
+            readInputs();
+        }
+        return applicationIds.stream().collect(Collectors.toMap(id -> id, this::read));
+    }
+
     /** Tells timers how far the inputs of their application are in all its processes. Unlike {@link #poll}, this waits for the log. */
-    void readInputs(String applicationId, ApplicationClock clock) {
+    void readInputs() {
         logClient
                 .latestCommits(applicationId)
                 .forEach((input, commit) -> clock.onInput(
                         input.topic(), CommitMetadata.decode(commit.metadata()).partitionTimeMs()));
     }
 
-    private List<CommitMetadata> read(String applicationId) {
-        return logClient.latestCommits(applicationId).values().stream()
+    private List<CommitMetadata> read(String id) {
+        return logClient.latestCommits(id).values().stream()
                 .map(commit -> CommitMetadata.decode(commit.metadata()))
                 .toList();
     }

@@ -15,6 +15,7 @@ import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.time.Arrivals;
 import io.splashdam.streams.engine.time.PartitionClock;
+import io.splashdam.streams.engine.time.ReadingTime;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -22,6 +23,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +50,7 @@ public final class InputContext implements PartitionClock.WallClock {
     private final Map<String, Long> reportedAheadMs = new HashMap<>();
     private final Map<String, Long> warnedAheadMs = new HashMap<>();
     private final Map<String, Arrivals> arrivals = new HashMap<>();
+    private final ReadingTime reading = new ReadingTime(InputWait.SHORT_MS);
     private final InputLags lags;
     private final DropCounts drops;
     private final ReplayTimes replayTimes;
@@ -113,6 +116,15 @@ public final class InputContext implements PartitionClock.WallClock {
 
     void setTime(long wallClockMs) {
         nowMs = wallClockMs;
+        if (source != null) {
+            reading.onPoll(wallClockMs);
+        }
+    }
+
+    @Override
+    public long readUpToMs(String topic) {
+        long copiedMs = applicationClock.isBounded() ? nowMs : applicationClock.copiedMs(List.of(topic));
+        return Math.min(reading.readUpToMs(nowMs), copiedMs);
     }
 
     @Override

@@ -61,7 +61,6 @@ public final class RecordDispatcher {
     private final InputScanner scanner;
     private final OrderPlan order;
     private final long maxWaitingBytes;
-    private final String applicationId;
     private final Map<TopicPartition, RecordQueue> queues = new LinkedHashMap<>();
     private List<ConnectedTasks> groups = List.of();
     private List<Task> tasks = List.of();
@@ -95,8 +94,7 @@ public final class RecordDispatcher {
         this.scanner = new InputScanner(config, logClient, context);
         this.waits = new InputWaits(config, plan.order());
         this.maxWaitingBytes = config.maxWaitingBytes();
-        this.applicationId = config.applicationId();
-        this.committedTimes = new CommittedTimes(logClient);
+        this.committedTimes = new CommittedTimes(logClient, config.applicationId(), context.applicationClock());
         this.timeSlice = timeSlice;
         this.exchanges = exchanges;
         this.runner = new SliceRunner(timeSlice, exchanges, metrics, waits, areOutputsFull);
@@ -386,7 +384,7 @@ public final class RecordDispatcher {
     public BooleanSupplier endWaitsOfTimers() {
         List<ConnectedTasks> asked = groups;
         if (clocks().anyMatch(GroupClock::comparesInputs)) {
-            committedTimes.readInputs(applicationId, context.applicationClock());
+            committedTimes.readInputs();
         }
         List<BooleanSupplier> checks = clocks().flatMap(clock -> clock.endWaits(context.applicationClock()))
                 .toList();

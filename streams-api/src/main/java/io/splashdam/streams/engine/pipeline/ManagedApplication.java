@@ -24,7 +24,9 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -183,9 +185,15 @@ public final class ManagedApplication {
      *
      * @param isComplete returns false while a source has yet to copy what has happened
      * @param isService returns false in a run, where only records advance time
+     * @param hasExports see {@link ApplicationClock#setSources}
      */
-    public void describeInput(BooleanSupplier isComplete, BooleanSupplier isService) {
+    public void describeInput(
+            BooleanSupplier isComplete,
+            BooleanSupplier isService,
+            Predicate<String> hasExports,
+            ToLongFunction<String> copiedMs) {
         clock().setInput(isComplete, isService);
+        clock().setSources(hasExports, copiedMs);
     }
 
     /** Lets a replay fire the timers that the wall clock had fired; see {@link StoredApplication#contributionOfClock}. */

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +22,9 @@ import java.util.stream.Collectors;
  * tasks (docs/internals/design/timers.md). Thread-safe.
  */
 public final class ApplicationClock {
+    /** Stands for the position of producers. Nothing records what they have yet to send. */
+    public static final long NO_SOURCE = Long.MAX_VALUE;
+
     private static final String LAG = "lag";
 
     private final Map<String, Progress> byOperator = new ConcurrentHashMap<>();
@@ -29,6 +34,8 @@ public final class ApplicationClock {
 
     private volatile BooleanSupplier isComplete = () -> true;
     private volatile BooleanSupplier isService = () -> true;
+    private volatile Predicate<String> hasExports = topic -> false;
+    private volatile ToLongFunction<String> copiedMs = topic -> NO_SOURCE;
 
     private volatile Map<String, Long> earlier = Map.of();
 
@@ -61,6 +68,28 @@ public final class ApplicationClock {
     public void setInput(BooleanSupplier isComplete, BooleanSupplier isService) {
         this.isComplete = isComplete;
         this.isService = isService;
+    }
+
+    /**
+     * Lets a pipeline describe the sources of each input topic.
+     *
+     * @param hasExports returns true if a topic gets its records in exports, so that its silence says nothing about the present
+     * @param copiedMs returns the wall-clock time up to which the live sources of a topic have copied their origins, -1 if one has yet to do
+     *     so, or {@link #NO_SOURCE}
+     */
+    public void setSources(Predicate<String> hasExports, ToLongFunction<String> copiedMs) {
+        this.hasExports = hasExports;
+        this.copiedMs = copiedMs;
+    }
+
+    /** Returns true if there are topics, and all of them get their records in exports. */
+    boolean areExports(List<String> topics) {
+        return !topics.isEmpty() && topics.stream().allMatch(hasExports);
+    }
+
+    /** Returns the wall-clock time up to which the live sources of all these topics have copied their origins. */
+    public long copiedMs(List<String> topics) {
+        return topics.stream().mapToLong(copiedMs).reduce(NO_SOURCE, Math::min);
     }
 
     public Input input() {
@@ -124,18 +153,14 @@ public final class ApplicationClock {
                 .accumulate(timestampMs);
     }
 
-    /** Returns the time up to which each of some {@linkplain TimerInputs inputs} has records, or -1. */
-    long slowestMs(List<List<String>> inputs) {
-        long slowestMs = Long.MAX_VALUE;
-        for (List<String> topics : inputs) {
-            long newestMs = WatermarkInput.NONE;
-            for (String topic : topics) {
-                LongAccumulator ofTopic = byTopic.get(topic);
-                newestMs = ofTopic == null ? newestMs : Math.max(newestMs, ofTopic.get());
-            }
-            slowestMs = Math.min(slowestMs, newestMs);
+    /** Returns the time up to which an {@linkplain TimerInputs input} has records, or -1. */
+    long newestMs(List<String> topics) {
+        long newestMs = WatermarkInput.NONE;
+        for (String topic : topics) {
+            LongAccumulator ofTopic = byTopic.get(topic);
+            newestMs = ofTopic == null ? newestMs : Math.max(newestMs, ofTopic.get());
         }
-        return slowestMs;
+        return newestMs;
     }
 
     /** Adds the progress of one task of an operator, and returns that of all its tasks. */

@@ -30,11 +30,11 @@ public final class Arrivals {
     /** Records are counted in so many steps of the wait, so that the hold changes rarely. */
     private static final int STEPS = 16;
 
-    /** Of a longer gap between two polls, only this much counts. The records of the gap have not been read yet. */
-    static final long MAX_GAP_MS = 250;
-
     private final InputWait wait;
     private final long stepMs;
+
+    /** Passes only up to the time at which all fetched records had been read. */
+    private final ReadingTime reading = new ReadingTime(0);
 
     /** The oldest time that the records of each step within the wait hold. */
     private final Deque<Sample> oldest = new ArrayDeque<>();
@@ -43,12 +43,6 @@ public final class Arrivals {
     private final Deque<Sample> reached = new ArrayDeque<>();
 
     private long nowMs;
-
-    /** The time for which the thread has been reading. Unlike the wall clock, it has no jumps. */
-    private long elapsedMs;
-
-    /** The wall-clock time up to which all fetched records have been read. */
-    private long readUpToMs;
 
     private long queuedSinceMs = Long.MAX_VALUE;
 
@@ -69,7 +63,7 @@ public final class Arrivals {
         this.wait = wait;
         this.stepMs = Math.max(1, Math.min(wait.waitMs(), InputWait.LONG_MS) / STEPS);
         this.nowMs = nowMs;
-        this.readUpToMs = nowMs;
+        reading.onPoll(nowMs);
         update();
     }
 
@@ -114,13 +108,12 @@ public final class Arrivals {
 
     /** Lets the wait pass. Called between two polls, unless the thread is paused. */
     public void onWallClock(long wallClockMs) {
-        long readMs = Math.min(wallClockMs, queuedSinceMs);
-        elapsedMs += Math.max(0, Math.min(MAX_GAP_MS, readMs - readUpToMs));
-        readUpToMs = readMs;
+        reading.onPoll(Math.min(wallClockMs, queuedSinceMs));
+        long elapsedMs = elapsedMs();
         queuedSinceMs = Long.MAX_VALUE;
         nowMs = wallClockMs;
         if (elapsedMs - stepBeganMs >= stepMs) {
-            endStep();
+            endStep(elapsedMs);
         }
         while (!oldest.isEmpty() && elapsedMs - oldest.getFirst().atElapsedMs >= wait.waitMs()) {
             oldest.removeFirst();
@@ -132,7 +125,7 @@ public final class Arrivals {
         update();
     }
 
-    private void endStep() {
+    private void endStep(long elapsedMs) {
         stepBeganMs = elapsedMs;
         if (oldestOfStepMs != NOTHING && !isUnlimited()) {
             oldest.add(new Sample(oldestOfStepMs, elapsedMs));
@@ -193,7 +186,7 @@ public final class Arrivals {
     }
 
     long elapsedMs() {
-        return elapsedMs;
+        return reading.elapsedMs();
     }
 
     boolean hasEnded() {
@@ -205,7 +198,7 @@ public final class Arrivals {
         if (!wait.delaysOutput() || isUnlimited()) {
             return () -> true;
         }
-        long sinceMs = elapsedMs + stepMs + MAX_GAP_MS;
-        return () -> heldMs == NOTHING || elapsedMs - sinceMs >= wait.waitMs();
+        long sinceMs = elapsedMs() + stepMs + ReadingTime.MAX_POLL_INTERVAL_MS;
+        return () -> heldMs == NOTHING || elapsedMs() - sinceMs >= wait.waitMs();
     }
 }

@@ -97,6 +97,8 @@ public final class IdlePartitions {
     }
 
     private void combine(Map<TopicPartition, Progress> all, Map<TopicPartition, PartitionClock> inputs, long nowMs) {
+        long quietUpToMs =
+                inputs.values().stream().mapToLong(PartitionClock::quietUpToMs).reduce(nowMs, Math::min);
         all.forEach((partition, progress) -> {
             PartitionWatermark watermark = partitions.computeIfAbsent(partition, any -> {
                 var added = new PartitionWatermark(Objects.requireNonNull(byTopic.get(partition.topic())), nowMs);
@@ -112,7 +114,7 @@ public final class IdlePartitions {
             } else if (!progress.isRead || progress.offset != (last == null ? -1 : last.offset)) {
                 watermark.onRead(progress.partitionTimeMs, nowMs);
             }
-            watermark.onWallClock(nowMs, () -> true, false);
+            watermark.onWallClock(quietUpToMs, () -> true, false);
         });
         lastProgress = all;
         combined.update();

@@ -83,6 +83,11 @@ public final class PartitionClock {
 
         long nowMs();
 
+        /** Returns the wall-clock time up to which the records of a quiet topic have been read. A freeze or a slow source keeps it back. */
+        default long readUpToMs(String topic) {
+            return nowMs();
+        }
+
         /** Returns true for a timestamp that must not advance the time. */
         boolean isFuture(long timestampMs);
 
@@ -243,8 +248,14 @@ public final class PartitionClock {
         if (watermark != null && wallClock.isStopped()) {
             watermark.onLimit(() -> isEmpty() && isAtEnd.getAsBoolean());
         } else if (watermark != null) {
-            watermark.onWallClock(wallClock.nowMs(), () -> isEmpty() && isAtEnd.getAsBoolean(), wallClock.isLive());
+            watermark.endLimit(wallClock.nowMs());
+            watermark.onWallClock(quietUpToMs(), () -> isEmpty() && isAtEnd.getAsBoolean(), wallClock.isLive());
         }
+    }
+
+    /** Returns the wall-clock time up to which the silence of the partition counts. Requires {@link #hasWatermark}. */
+    long quietUpToMs() {
+        return watermark().isByWallClock() ? wallClock.readUpToMs(order.topic()) : wallClock.nowMs();
     }
 
     /** Returns the greatest timestamp of the processed records, or -1. */

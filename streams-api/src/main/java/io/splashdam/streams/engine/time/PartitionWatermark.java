@@ -69,6 +69,14 @@ final class PartitionWatermark implements WatermarkInput {
         isIdle = false;
     }
 
+    /** Called while the input has no limit. The time of an earlier limit does not count as silence. */
+    void endLimit(long nowMs) {
+        if (isLimited) {
+            isLimited = false;
+            onRead(NONE, nowMs);
+        }
+    }
+
     /**
      * Lets the wall clock pass.
      *
@@ -76,10 +84,6 @@ final class PartitionWatermark implements WatermarkInput {
      * @param isLive true if the input has all records that have arrived during a stop, so that the time of that stop counts
      */
     void onWallClock(long nowMs, BooleanSupplier isAtEnd, boolean isLive) {
-        if (isLimited) {
-            isLimited = false;
-            onRead(NONE, nowMs);
-        }
         long unusedMs =
                 isOwnTopic && latestMs == NONE && followedMs == NONE ? IdleOperator.IDLE_AFTER_MS : Long.MAX_VALUE;
         long quietMs = nowMs - (isLive && arrivedMs < startMs ? arrivedMs : lastReadMs);
@@ -100,6 +104,10 @@ final class PartitionWatermark implements WatermarkInput {
     /** Advances to the watermark of the writers, or to that of all partitions if this one is idle. */
     void follow(long watermarkMs) {
         followedMs = Math.max(followedMs, watermarkMs);
+    }
+
+    boolean isByWallClock() {
+        return config.isByWallClock();
     }
 
     long latestMs() {

@@ -14,7 +14,13 @@ import java.util.Deque;
  *
  * <p>Pure. Owned by the stream thread.
  */
-final class ReadingTime {
+public final class ReadingTime {
+    /**
+     * A working thread polls more often. No position says what waits in a socket or in a producer, so only the clock shows a freeze. A gap can
+     * postpone a time, but never advances one.
+     */
+    static final long MAX_POLL_INTERVAL_MS = 250;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private final long waitMs;
@@ -23,20 +29,20 @@ final class ReadingTime {
     private long elapsedMs;
     private long missedMs;
 
-    private record Gap(long lengthMs, long atElapsedMs) {}
+    private record Gap(long fromMs, long lengthMs, long atElapsedMs) {}
 
-    ReadingTime(long waitMs) {
+    public ReadingTime(long waitMs) {
         this.waitMs = waitMs;
     }
 
     /** Called between two polls, unless the thread is paused. */
-    void onPoll(long nowMs) {
+    public void onPoll(long nowMs) {
         long passedMs = Math.max(0, nowMs - polledMs);
-        long readMs = Math.min(passedMs, Arrivals.MAX_GAP_MS);
+        long readMs = Math.min(passedMs, MAX_POLL_INTERVAL_MS);
         polledMs = nowMs;
         elapsedMs += readMs;
         if (passedMs > readMs) {
-            gaps.add(new Gap(passedMs - readMs, elapsedMs));
+            gaps.add(new Gap(nowMs - passedMs, passedMs - readMs, elapsedMs));
             missedMs += passedMs - readMs;
         }
         while (!gaps.isEmpty() && elapsedMs - gaps.getFirst().atElapsedMs >= waitMs) {
@@ -47,6 +53,11 @@ final class ReadingTime {
     /** Returns the time for which the thread has been reading. Unlike the wall clock, it has no jumps. */
     long elapsedMs() {
         return elapsedMs;
+    }
+
+    /** Returns the time of the last poll before the first gap that does not count yet, or else the present time. */
+    public long readUpToMs(long nowMs) {
+        return gaps.isEmpty() ? nowMs : Math.min(nowMs, gaps.getFirst().fromMs);
     }
 
     /** Returns the length of the gaps that do not count yet. */

@@ -223,13 +223,11 @@ public final class TaskClock {
     /** Watermarks wait for the slowest input themselves. Without a wait, time follows the newest record. */
     private TimerClock newTimerClock(String node, OrderPlan plan) {
         long waitMs = plan.waitMs(subTopology.id());
-        return new TimerClock(
-                of(node),
-                waitMs,
-                refuting -> usesWatermarks || waitMs == 0
-                        ? TimerInputs.NONE
-                        : TimerInputs.of(
-                                plan.vertex(subTopology.id()).application().topology(), node, refuting));
+        return new TimerClock(of(node), waitMs, refuting -> {
+            TimerInputs all =
+                    TimerInputs.of(plan.vertex(subTopology.id()).application().topology(), node, refuting);
+            return usesWatermarks || waitMs == 0 ? all.withOnlyOrigins() : all;
+        });
     }
 
     private void connect(SubTopology subTopology, OrderPlan plan) {
@@ -330,6 +328,11 @@ public final class TaskClock {
     /** Requires a node with timers. */
     public TimerClock timerClock(String node) {
         return Objects.requireNonNull(timerClocks.get(node), node);
+    }
+
+    /** Returns true if timers of a service wait for an export, which tasks of other processes may read. */
+    public boolean awaitsExport() {
+        return timerClocks.values().stream().anyMatch(TimerClock::awaitsExport);
     }
 
     Collection<TimerClock> timerClocks() {

@@ -6,10 +6,12 @@ import io.splashdam.streams.engine.time.ApplicationClock.Input;
 import io.splashdam.streams.engine.time.ApplicationClock.Progress;
 import io.splashdam.streams.engine.watermark.OperatorTimes;
 import io.splashdam.streams.engine.watermark.WatermarkInput;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
 
 /**
  * Says up to which time the input of an operator with timers has been read (docs/internals/design/timers.md). A timer
@@ -17,8 +19,9 @@ import java.util.function.LongUnaryOperator;
  *
  * <ul>
  *   <li>An input has been read up to its newest record, in whichever task. Of several inputs, the slowest one counts.
- *   <li>A live input has been read up to the wall clock, minus the least lag that a record has had. The lag is committed, so the time of a stop
- *       counts. The time of a freeze counts after a wait ({@link ReadingTime}).
+ *   <li>A live input has been read up to the wall clock, or up to the last poll of its {@linkplain ApplicationClock#setSources source}, minus the least lag that
+ *       a record has had. The lag is committed, so the time of a stop counts. The time of a freeze counts after a wait ({@link ReadingTime}).
+ *       An input that consists of exports is never live.
  *   <li>An older record takes that back, until its {@link OlderBatch} has been read.
  * </ul>
  *
@@ -56,6 +59,7 @@ public final class TimerClock {
     private PendingTime othersRead = new PendingTime();
     private boolean isLive;
     private boolean awaitsCalls;
+    private boolean awaitsExport;
     private long polledMs;
 
     /** The event time that the wall clock has offered, and how much of that has reached the operator. */
@@ -177,7 +181,11 @@ public final class TimerClock {
     }
 
     boolean hasSeveralInputs() {
-        return !inputs.equals(TimerInputs.NONE);
+        return isLimited() || !inputs.others().isEmpty();
+    }
+
+    boolean awaitsExport() {
+        return awaitsExport;
     }
 
     /** Returns false while the rest of an older batch is awaited. */
@@ -211,14 +219,15 @@ public final class TimerClock {
         setLive(input == Input.LIVE);
         polledMs = nowMs;
         reading.onPoll(nowMs);
-        long readClockMs = nowMs - reading.missedMs();
-        if (isLive && futureMs <= readClockMs) {
+        boolean followsClock = isLive && !application.areExports(inputs.origins());
+        long readClockMs = Math.min(nowMs - reading.missedMs(), application.copiedMs(inputs.origins()));
+        if (followsClock && futureMs <= readClockMs) {
             lagMs = 0;
         }
         lagMs = Math.min(lagMs, application.earlierLagMs());
         followOtherTasks(application);
-        long byClockMs =
-                Math.max(application.earlierTimeMs(task), isLive ? byWallClockMs(readClockMs) : WatermarkInput.NONE);
+        long byClockMs = Math.max(
+                application.earlierTimeMs(task), followsClock ? byWallClockMs(readClockMs) : WatermarkInput.NONE);
         offeredByClockMs = Math.max(offeredByClockMs, byClockMs);
         time.offer(Math.max(applied.newestMs(), byClockMs), nextRound);
         time.advance(lowerBoundMs);
@@ -230,9 +239,11 @@ public final class TimerClock {
             read.offer(refutingReadMs(application), nextRound);
             read.advance(receivedMs);
             limitTime();
+            awaitsExport =
+                    isLive && isHeldByInputs() && inputs.refuting().stream().anyMatch(application::areExports);
         }
         if (!inputs.others().isEmpty()) {
-            othersRead.offer(isLive ? NEVER : application.slowestMs(inputs.others()), nextRound);
+            othersRead.offer(slowestMs(inputs.others(), application, any -> NEVER), nextRound);
             othersRead.advance(lowerBoundMs);
         }
         long ownMs = Math.min(clock.ownTimeMs(), nowMs);
@@ -257,9 +268,32 @@ public final class TimerClock {
         isLive = isOn;
     }
 
-    /** A live input that has no more records has been read up to the present. */
     private long refutingReadMs(ApplicationClock application) {
-        return isLive ? NEVER : Math.max(application.slowestMs(inputs.refuting()), application.earlierTimeMs(task));
+        long readMs = slowestMs(inputs.refuting(), application, topics -> eventTimeMs(application.copiedMs(topics)));
+        return Math.max(readMs, application.earlierTimeMs(task));
+    }
+
+    /** @param liveMs returns the time up to which a live input has been read although it has no record of that time */
+    private long slowestMs(List<List<String>> some, ApplicationClock application, ToLongFunction<List<String>> liveMs) {
+        long slowestMs = NEVER;
+        for (List<String> topics : some) {
+            long quietMs = isLive && !application.areExports(topics) ? liveMs.applyAsLong(topics) : WatermarkInput.NONE;
+            slowestMs = Math.min(slowestMs, Math.max(application.newestMs(topics), quietMs));
+        }
+        return slowestMs;
+    }
+
+    /** The position of a source changes with each poll. Following it costs a round, so an idle operator does not. */
+    private long eventTimeMs(long copiedMs) {
+        if (copiedMs == ApplicationClock.NO_SOURCE) {
+            return NEVER;
+        }
+        long leastLagMs = Math.min(lagMs, applied.lagMs());
+        return isHeldByInputs() && leastLagMs != Progress.NO_LAG ? copiedMs - leastLagMs : WatermarkInput.NONE;
+    }
+
+    private boolean isHeldByInputs() {
+        return clock.postponedMs > read.reachedMs();
     }
 
     private boolean isLimited() {

@@ -42,6 +42,9 @@ public final class InputHoldPlan {
      */
     private final Set<Node> beforeWindows;
 
+    /** The nodes whose records reach timers without passing windows. An input has one hold, so windows beside the timers wait no longer than these. */
+    private final Set<Node> beforeTimers;
+
     InputHoldPlan(PipelineGraph graph, Observers observers) {
         this.observers = observers;
         List<Node> closing = observers.nodes().filter(this::closesByTime).toList();
@@ -61,7 +64,16 @@ public final class InputHoldPlan {
                 closing.stream()
                         .filter(node -> !(hasOnlyHistory(node) && beforeTimedOutput.contains(node)))
                         .toList(),
-                node -> OperatorKind.TIMERS.is(observers.node(node)) ? Stream.empty() : withSameTimestamps(node));
+                node -> hasTimers(node) ? Stream.empty() : withSameTimestamps(node));
+        this.beforeTimers = Reachable.from(
+                closing.stream().filter(this::hasTimers).toList(),
+                node -> closing.contains(node) && !hasTimers(node) && !hasOnlyHistory(node)
+                        ? Stream.empty()
+                        : withSameTimestamps(node));
+    }
+
+    private boolean hasTimers(Node node) {
+        return OperatorKind.TIMERS.is(observers.node(node));
     }
 
     private boolean hasOnlyHistory(Node node) {
@@ -189,7 +201,10 @@ public final class InputHoldPlan {
                 delaysOutput,
                 !isOfPipeline || extracts,
                 isOfPipeline && extracts,
-                vertex.subTopology().isSender() && source.watermarks() == null && beforeWindows.contains(node),
+                vertex.subTopology().isSender()
+                        && source.watermarks() == null
+                        && beforeWindows.contains(node)
+                        && !beforeTimers.contains(node),
                 vertex.application().topology().isReadAsTable(vertex.subTopology(), source)
                         && !observers.isBeforeWindows(vertex, source.name()));
     }

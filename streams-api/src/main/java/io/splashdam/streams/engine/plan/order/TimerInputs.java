@@ -14,15 +14,19 @@ import java.util.stream.Stream;
  * are complete. Immutable.
  *
  * @param refuting the inputs whose records can prevent a timer
+ * @param origins all topics from which such records come, also those of a single input and those before a processor
  */
-public record TimerInputs(List<List<String>> refuting, List<List<String>> others) {
-    /** Stands for an operator with a single input. Each of its records shows how far that input has been read. */
-    public static final TimerInputs NONE = new TimerInputs(List.of(), List.of());
+public record TimerInputs(List<List<String>> refuting, List<List<String>> others, List<String> origins) {
+    public static final TimerInputs NONE = new TimerInputs(List.of(), List.of(), List.of());
 
     /** @param refutingNode the operator, or the node through which it gets the records that can prevent a timer */
     public static TimerInputs of(ProcessorTopology topology, String operator, String refutingNode) {
+        List<String> origins = before(topology, refutingNode, node -> false).stream()
+                .flatMap(List::stream)
+                .toList();
+        // Each record of a single input shows how far that input has been read.
         if (before(topology, operator, node -> false).size() <= 1) {
-            return NONE;
+            return new TimerInputs(List.of(), List.of(), origins);
         }
         // A processor may set any timestamp.
         Predicate<TopologyNode> isCustom = node ->
@@ -32,7 +36,13 @@ public record TimerInputs(List<List<String>> refuting, List<List<String>> others
                 refuting,
                 before(topology, operator, isCustom).stream()
                         .filter(input -> !refuting.contains(input))
-                        .toList());
+                        .toList(),
+                origins);
+    }
+
+    /** Returns a copy in which no input waits for another one. */
+    public TimerInputs withOnlyOrigins() {
+        return new TimerInputs(List.of(), List.of(), origins);
     }
 
     private static List<List<String>> before(
