@@ -116,6 +116,13 @@ public final class CacheLimit {
         }
     }
 
+    /** Doubles the limit, as far as the pool and the heap allow. */
+    public void grow() {
+        if (pool != null && pool.heap() == HeapState.FREE) {
+            borrow(pool, 2 * bytes());
+        }
+    }
+
     private void borrow(CachePool from, long totalBytes) {
         wantedBytes = Math.min(MAX_BORROWED_BYTES, Math.max(0, totalBytes - (long) (ownBytes * from.ownShare())));
         from.request(this, wantedBytes);

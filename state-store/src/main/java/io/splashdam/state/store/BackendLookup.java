@@ -20,6 +20,9 @@ final class BackendLookup {
     private byte[][] lookupKeys = new byte[16][];
     private byte[] @Nullable [] lookupValues = new byte[16][];
 
+    /** True while the cache has all entries of the store. */
+    private volatile boolean isCacheComplete;
+
     BackendLookup(StoreShape shape, int index, StateBackend backend, StoreCache cache, CacheLimit limit) {
         this.shape = shape;
         this.index = index;
@@ -31,6 +34,19 @@ final class BackendLookup {
 
     WrittenTimes written() {
         return written;
+    }
+
+    boolean isCacheComplete() {
+        return isCacheComplete;
+    }
+
+    void setCacheComplete(boolean isOn) {
+        isCacheComplete = isOn;
+    }
+
+    /** Returns false if the backend cannot have a key with this time that the cache lacks. */
+    private boolean needsLookup(long timeMs) {
+        return !isCacheComplete && written.mayContain(timeMs);
     }
 
     /** Returns the value of a key that is not on the heap, and counts it as a miss of the cache. */
@@ -51,7 +67,7 @@ final class BackendLookup {
     }
 
     private byte @Nullable [] backendValue(byte[] key, int at, int length) {
-        return written.mayContain(shape.timeMs(key, at, length)) ? backend.get(index, key, at, length) : null;
+        return needsLookup(shape.timeMs(key, at, length)) ? backend.get(index, key, at, length) : null;
     }
 
     /** Returns the {@linkplain StoreShape#timeMs time} in the key of a slot. */
@@ -65,7 +81,7 @@ final class BackendLookup {
      */
     void load() {
         written.read();
-        int count = cache.stillUnknown(slot -> written.mayContain(timeMs(slot)));
+        int count = cache.stillUnknown(slot -> needsLookup(timeMs(slot)));
         for (int from = 0; from < count; from += MULTI_GET_KEYS) {
             load(from, Math.min(MULTI_GET_KEYS, count - from));
         }

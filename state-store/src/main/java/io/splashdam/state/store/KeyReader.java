@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -184,6 +185,25 @@ public final class KeyReader {
         }
         try (StateCursor entries = backend.range(index, from.length == 0 ? null : from, null)) {
             return entries.next() ? entries.key() : null;
+        }
+    }
+
+    /** Passes all values to an action in any order, which needs no sorted copy of the changed entries. Only for the task's thread. */
+    public void forEachValue(Consumer<byte[]> action) {
+        for (int i = 0; i < cache.unwrittenCount(); i++) {
+            byte[] value = copyOfValue(cache.unwrittenSlot(i));
+            if (value != null) {
+                action.accept(value);
+            }
+        }
+        try (StateCursor written = backend.range(index, null, null)) {
+            while (written.next()) {
+                byte[] key = written.key();
+                int slot = cache.find(key, 0, key.length);
+                if (slot < 0 || !cache.isUnwritten(slot)) {
+                    action.accept(written.value());
+                }
+            }
         }
     }
 

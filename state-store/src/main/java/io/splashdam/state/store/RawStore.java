@@ -131,6 +131,19 @@ public final class RawStore {
         return limit.uncommittedBytes();
     }
 
+    /**
+     * Lets the cache of an empty key-value store keep all entries, as long as it can grow. No key then needs a lookup in the backend. This suits
+     * entries that are read again and then deleted, like timers.
+     */
+    public void keepCacheComplete() {
+        writeBack.keepCacheComplete();
+    }
+
+    /** Returns true while the cache {@linkplain #keepCacheComplete has all entries}. */
+    public boolean isCacheComplete() {
+        return lookup.isCacheComplete();
+    }
+
     /** Returns the time by which the entries expire. */
     public StoreTime time() {
         return time;

@@ -174,9 +174,27 @@ final class WriteBack {
         }
         storeSegments.onWritten();
         limit.onWritten();
+        if (needsWrite() && lookup.isCacheComplete()) {
+            dropDeletedOrGrow();
+        }
         if (needsWrite()) {
+            lookup.setCacheComplete(false);
             objects.clear();
             cache.trim(limit.bytes());
+        }
+    }
+
+    private void dropDeletedOrGrow() {
+        if (!retain(slot -> cache.valueLength(slot) >= 0, limit.bytes() / 2)) {
+            limit.grow();
+        }
+    }
+
+    /** Implements {@link RawStore#keepCacheComplete}. */
+    void keepCacheComplete() {
+        written.read();
+        if (!written.mayContain(0)) {
+            lookup.setCacheComplete(true);
         }
     }
 
@@ -187,9 +205,11 @@ final class WriteBack {
     /** Called before a restore writes to the backend, which the cache does not notice. */
     void onRestoring() {
         written.reset();
+        lookup.setCacheComplete(false);
     }
 
     void clear() {
+        lookup.setCacheComplete(false);
         objects.clear();
         cache.clear();
         clearVersionChanges();

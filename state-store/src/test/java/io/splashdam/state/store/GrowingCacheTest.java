@@ -2,6 +2,7 @@ package io.splashdam.state.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.splashdam.state.StateBackend;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.StoreType;
 import io.splashdam.state.ValueLayout;
@@ -10,6 +11,7 @@ import io.splashdam.state.cache.CacheSize;
 import io.splashdam.state.cache.HeapState;
 import io.splashdam.state.memory.MemoryBackend;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -111,16 +113,19 @@ class GrowingCacheTest {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = {1, 2, 3, 4, 5})
     void aCacheThatGrowsAndShrinksEqualsASortedMap(long seed) {
         Random random = new Random(seed);
         StoreWalk walk = new StoreWalk(random, 300);
         StateStores stores = open(new CacheSize(2_000, 2_000, pool));
         RawStore store = stores.store("s");
         store.keepCommittedValues();
+        if (seed > 3) {
+            store.keepCacheComplete();
+        }
         NavigableMap<byte[], byte[]> committed = walk.snapshot();
         for (int i = 0; i < 1_000; i++) {
-            heap = random.nextInt(20) == 0 ? HeapState.SCARCE : HeapState.FREE;
+            heap = random.nextInt(20) == 0 && (seed <= 3 || i > 700) ? HeapState.SCARCE : HeapState.FREE;
             if (random.nextInt(50) == 0) {
                 // The arena becomes so large that the next trim replaces it.
                 store.put(new byte[0], new byte[300_000]);
@@ -136,9 +141,47 @@ class GrowingCacheTest {
         walk.compare(store);
     }
 
+    @Test
+    void aCompleteCacheNeedsNoLookupsUntilItCannotGrow() {
+        CountingBackend backend = new CountingBackend(new MemoryBackend(1));
+        StateStores stores = open(growing, backend);
+        stores.store("s").keepCacheComplete();
+
+        update(stores, 12_000, 2);
+        assertThat(backend.puts).isGreaterThan(12_000);
+        assertThat(backend.lookups).isZero();
+
+        assertThat(update(stores, 20_000, 1).bytes).isLessThanOrEqualTo(OWN_BYTES + POOL_BYTES + ENTRY_BYTES);
+        assertThat(stores.store("s").get(new byte[4])).isNotNull();
+        assertThat(backend.lookups).isPositive();
+    }
+
+    @Test
+    void aCompleteCacheDropsDeletedEntriesInsteadOfGrowing() {
+        StateStores stores = open(growing);
+        RawStore store = stores.store("s");
+        store.keepCacheComplete();
+
+        for (int i = 0; i < 20_000; i++) {
+            store.put(ByteBuffer.allocate(4).putInt(i + 100).array(), new byte[8]);
+            store.delete(ByteBuffer.allocate(4).putInt(i).array());
+            commitIfFull(stores);
+            assertThat(store.cacheBytes()).isLessThanOrEqualTo(OWN_BYTES);
+        }
+
+        assertThat(store.isCacheComplete()).isTrue();
+        List<byte[]> values = new ArrayList<>();
+        store.reader().forEachValue(values::add);
+        assertThat(values).hasSize(100);
+    }
+
     private static StateStores open(CacheSize size) {
+        return open(size, new MemoryBackend(1));
+    }
+
+    private static StateStores open(CacheSize size, StateBackend backend) {
         StoreSpec spec = new StoreSpec("s", ValueLayout.PLAIN, true).withType(StoreType.BuiltIn.PERSISTENT);
-        return new StateStores(List.of(spec), new MemoryBackend(1), size);
+        return new StateStores(List.of(spec), backend, size);
     }
 
     private record Peak(long bytes, int uncommitted, long unwritten) {}

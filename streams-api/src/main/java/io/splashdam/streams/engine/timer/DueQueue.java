@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the entries of a store that wait for one clock, in the order of their times. An entry is a record, stands for the first of the
  * {@link KeyTimers}, or is one of the {@link FurtherTimers}. Only the keys of the first entries are on the heap, so that most calls need no range query.
+ * All keys are on the heap while the cache of their store has all entries.
  *
  * <pre>
  *   clock:1  time:8  number:8  key   ─►   the record, nothing, or the timer      the number of a timer is negative, so it follows the records of its time
@@ -84,7 +85,10 @@ final class DueQueue {
 
     void put(byte[] entry, byte[] value) {
         store.put(entry, value);
-        if (Arrays.compareUnsigned(entry, unloaded) < 0 && loaded.add(entry) && loaded.size() > MAX_LOADED_ENTRIES) {
+        if (Arrays.compareUnsigned(entry, unloaded) < 0) {
+            loaded.add(entry);
+        }
+        while (loaded.size() > MAX_LOADED_ENTRIES && !store.isCacheComplete()) {
             unloaded = Objects.requireNonNull(loaded.pollLast());
         }
     }
@@ -130,17 +134,38 @@ final class DueQueue {
 
     /** Returns the time of the last entry that passes a test, or -1 if there is none. */
     long lastMs(Predicate<byte[]> isCounted) {
-        try (StateCursor cursor = store.reverseRange(new byte[] {prefix}, end)) {
-            while (cursor.next()) {
-                if (isCounted.test(cursor.key())) {
-                    return timeMs(cursor.key());
+        if (!Arrays.equals(unloaded, end)) {
+            try (StateCursor cursor = store.reverseRange(unloaded, end)) {
+                while (cursor.next()) {
+                    if (isCounted.test(cursor.key())) {
+                        return timeMs(cursor.key());
+                    }
                 }
+            }
+        }
+        for (byte[] entry : loaded.descendingSet()) {
+            if (isCounted.test(entry)) {
+                return timeMs(entry);
             }
         }
         return -1;
     }
 
-    StateCursor entries() {
-        return store.range(Objects.requireNonNullElse(first(), end), end);
+    /** Passes the entries in their order to a visitor, as long as that returns true. The visitor must not change the queue. */
+    void visit(Predicate<byte[]> visitor) {
+        for (byte[] entry : loaded) {
+            if (!visitor.test(entry)) {
+                return;
+            }
+        }
+        if (!Arrays.equals(unloaded, end)) {
+            try (StateCursor cursor = store.range(unloaded, end)) {
+                while (cursor.next()) {
+                    if (!visitor.test(cursor.key())) {
+                        return;
+                    }
+                }
+            }
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.timer;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.StateCursor;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -36,6 +35,9 @@ final class KeyStores {
         this.byEventTime = new DueQueue(context.store(config.queueStore()), Clock.EVENT_TIME);
         this.byWallClock = new DueQueue(context.store(config.queueStore()), Clock.WALL_CLOCK);
         this.further = new FurtherTimers(context.store(config.queueStore()), this::queue);
+        for (String name : List.of(config.stateStore(), config.timerStore(), config.queueStore())) {
+            context.store(name).keepCacheComplete();
+        }
     }
 
     DueQueue queue(Clock clock) {
@@ -49,21 +51,26 @@ final class KeyStores {
 
     void setState(byte[] key, @Nullable Object state) {
         byte[] bytes = state == null ? null : Field.of(state).toArray(stateCodec, buffer);
-        if (Arrays.equals(bytes, read(states, key))) {
+        int slot = load(states, key);
+        if (Arrays.equals(bytes, states.copyOfValue(slot))) {
             return;
         }
         if (bytes == null) {
-            states.delete(key);
+            states.delete(slot);
         } else {
-            states.put(key, bytes);
+            states.put(slot, bytes, 0, bytes.length);
         }
     }
 
     /** Keeps the value in the cache of the store, because a call reads it again before it changes it. */
     private static byte @Nullable [] read(RawStore store, byte[] key) {
+        return store.copyOfValue(load(store, key));
+    }
+
+    private static int load(RawStore store, byte[] key) {
         int slot = store.slot(key, 0, key.length);
         store.load();
-        return store.copyOfValue(slot);
+        return slot;
     }
 
     KeyTimers timers(byte[] key) {
@@ -95,18 +102,19 @@ final class KeyStores {
 
     /** Returns the time of the last queued record or event-time timer, or -1. Reads all timers, because the queue has only the first of each key. */
     long lastEventTimeMs(Predicate<Timer> isCounted) {
-        long lastMs = byEventTime.lastMs(entry ->
-                DueQueue.isFurtherTimer(entry) ? isCounted.test(timersOf(entry).getFirst()) : !DueQueue.isTimer(entry));
-        try (StateCursor cursor = timers.all()) {
-            while (cursor.next()) {
-                for (Timer timer : KeyTimers.of(cursor.value()).timers()) {
-                    lastMs = timer.clock() == Clock.EVENT_TIME && isCounted.test(timer)
-                            ? Math.max(lastMs, timer.time().toEpochMilli())
-                            : lastMs;
+        long[] lastMs = {
+            byEventTime.lastMs(entry -> DueQueue.isFurtherTimer(entry)
+                    ? isCounted.test(timersOf(entry).getFirst())
+                    : !DueQueue.isTimer(entry))
+        };
+        timers.reader().forEachValue(stored -> {
+            for (Timer timer : KeyTimers.of(stored).timers()) {
+                if (timer.clock() == Clock.EVENT_TIME && isCounted.test(timer)) {
+                    lastMs[0] = Math.max(lastMs[0], timer.time().toEpochMilli());
                 }
             }
-        }
-        return lastMs;
+        });
+        return lastMs[0];
     }
 
     void replaceTimers(byte[] key, KeyTimers before, KeyTimers after) {

@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.timer;
 
 import io.splashdam.state.ByteSink;
-import io.splashdam.state.StateCursor;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
@@ -301,7 +300,7 @@ public final class TimerOperator implements Operator {
             return;
         }
         byte[] key = DueQueue.key(entry);
-        BufferedChange queued = BufferedChange.read(stores.byEventTime.value(entry), config.queueStore());
+        BufferedChange queued = queued(entry);
         stores.byEventTime.delete(entry);
         Field value = Field.of(queued.value(), values);
         Row row = new Row(
@@ -336,22 +335,32 @@ public final class TimerOperator implements Operator {
 
     @Override
     public void countWaiting(WaitingCount count) {
-        try (StateCursor cursor = stores.byEventTime.entries()) {
-            for (int entries = 0; !count.hasMore() && cursor.next(); entries++) {
-                byte[] entry = cursor.key();
-                if (entries == MAX_COUNTED_ENTRIES) {
-                    count.leaveOutRest();
-                } else if (DueQueue.isTimer(entry)) {
-                    stores.timersOf(entry).stream()
-                            .filter(timer -> timer.clock() == Clock.EVENT_TIME && function.hasResult(timer))
-                            .forEach(timer -> count.add(1, timer.time().toEpochMilli() + config.graceMs() + 1));
-                } else if (BufferedChange.read(cursor.value(), config.queueStore())
-                                .value()
-                        != null) {
-                    count.add(1, DueQueue.timeMs(entry) + config.graceMs());
-                }
+        int[] entries = {0};
+        stores.byEventTime.visit(entry -> {
+            if (count.hasMore()) {
+                return false;
             }
+            if (entries[0]++ == MAX_COUNTED_ENTRIES) {
+                count.leaveOutRest();
+            } else {
+                countWaiting(entry, count);
+            }
+            return true;
+        });
+    }
+
+    private void countWaiting(byte[] entry, WaitingCount count) {
+        if (DueQueue.isTimer(entry)) {
+            stores.timersOf(entry).stream()
+                    .filter(timer -> timer.clock() == Clock.EVENT_TIME && function.hasResult(timer))
+                    .forEach(timer -> count.add(1, timer.time().toEpochMilli() + config.graceMs() + 1));
+        } else if (queued(entry).value() != null) {
+            count.add(1, DueQueue.timeMs(entry) + config.graceMs());
         }
+    }
+
+    private BufferedChange queued(byte[] entry) {
+        return BufferedChange.read(stores.byEventTime.value(entry), config.queueStore());
     }
 
     // ---------------------------------------------------------------- wall clock
