@@ -55,12 +55,17 @@ public record OffsetRanges(List<Range> ranges) {
 
     /** Returns true if a range has this offset. */
     public boolean contains(long offset) {
-        for (Range range : ranges) {
-            if (offset >= range.from && offset < range.end) {
-                return true;
+        int low = 0;
+        int high = ranges.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (ranges.get(middle).end <= offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
             }
         }
-        return false;
+        return low < ranges.size() && ranges.get(low).from <= offset;
     }
 
     /** Returns the ranges of the offsets from {@code from} to before {@code end} that are not in this set. */

@@ -7,6 +7,7 @@ import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.provenance.Cause;
+import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.reset.Stopped;
 import io.splashdam.pipeline.internal.runtime.BoundedReplay;
 import io.splashdam.pipeline.internal.runtime.Failures;
@@ -97,7 +98,7 @@ final class Effects {
         return review.graph().writersOf(topic).stream().anyMatch(PluginDefinition.class::isInstance);
     }
 
-    /** Returns true if a sink gets no results of the input that had been processed. */
+    /** Returns true if a sink does not get the results of the processed input again. */
     boolean skips(Part sink) {
         return isRecipient(sink) && hasBoundary();
     }
@@ -282,6 +283,8 @@ final class Effects {
         if (!hasBoundary()) {
             return;
         }
+        new SentResults(pipeline.records())
+                .keep(sentTopics(emptied), pending.map(Boundary::replaced).orElse(Set.of()), hasSameCode());
         Map<String, List<Long>> processed = chain.processed();
         Set<String> unread = new TreeSet<>(chain.inputs());
         unread.removeAll(processed.keySet());
@@ -302,5 +305,26 @@ final class Effects {
                 .orElse(boundary)
                 .withEmptied(emptied)
                 .write(pipeline.records());
+    }
+
+    /** Returns those of the emptied topics whose results our own sinks have been sending. */
+    private Set<String> sentTopics(Set<String> emptied) {
+        return recipients.stream()
+                .filter(Recipient::isOwnSink)
+                .flatMap(sink -> sink.topics().stream().filter(topic -> Chain.has(sink.offsets(log), topic)))
+                .filter(topic -> emptied.contains(topic) && review.graph().isWrittenOnlyBy(topic, Part::isApplication))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns true if the applications before the recipients are known to have the code that their results come from. */
+    private boolean hasSameCode() {
+        return chain.applications.stream().allMatch(part -> {
+            Provenance entry = review.entry(part);
+            // An interrupted recalculation has erased these facts. If it has recorded its boundary, it has kept them
+            // too.
+            boolean isKnown = pending.isPresent() || (review.hasProgress(part) && !entry.has(Cause.UNFINISHED));
+            return isKnown
+                    && Stream.of(Cause.CHANGED, Cause.ACCEPTED, Cause.STALE).noneMatch(entry::has);
+        });
     }
 }

@@ -237,7 +237,7 @@ final class RecalculationPlan {
                         restarts.replacesTarget(part) ? "replace" : "continue",
                         part.toString(),
                         effects().skips(part)
-                                ? "gets no results of the input that has been processed"
+                                ? "does not get the results of processed input again"
                                 : restarts.target(part).text());
         };
     }

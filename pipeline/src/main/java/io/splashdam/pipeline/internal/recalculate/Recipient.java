@@ -6,6 +6,7 @@ import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.connector.ReplacingSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.task.NewResults;
 import io.splashdam.pipeline.internal.task.OmittedOffsets;
 import io.splashdam.pipeline.internal.task.SinkProgress;
 import io.splashdam.streams.engine.log.LogClient;
@@ -75,12 +76,19 @@ record Recipient(
 
     /** Lets the stopped recipient begin at some offsets. Returns false if a share group has members, or may not be changed. */
     boolean skipTo(Map<TopicPartition, Long> offsets, LogClient log) {
+        return skipTo(offsets, Map.of(), log);
+    }
+
+    /** @param firstNew the offsets at which a sink begins instead, to write its {@link NewResults} */
+    boolean skipTo(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> firstNew, LogClient log) {
         if (sink == null) {
             return log.admin().setShareGroupOffsets(group, offsets);
         }
         Map<TopicPartition, Commit> commits = new HashMap<>();
-        offsets.forEach((partition, offset) ->
-                commits.put(partition, new OmittedOffsets(0, offset).addTo(SinkProgress.voidingTarget(offset))));
+        offsets.forEach((partition, offset) -> {
+            Commit start = SinkProgress.voidingTarget(firstNew.getOrDefault(partition, offset));
+            commits.put(partition, new OmittedOffsets(0, offset).addTo(start));
+        });
         log.admin().setOffsets(group, commits);
         return true;
     }

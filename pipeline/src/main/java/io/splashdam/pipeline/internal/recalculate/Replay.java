@@ -2,13 +2,17 @@ package io.splashdam.pipeline.internal.recalculate;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineSummary.Unsent;
+import io.splashdam.pipeline.connector.OffsetRanges.Range;
+import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.runtime.BoundedReplay;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.task.ConnectorHold;
+import io.splashdam.pipeline.internal.task.NewResults;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
+import io.splashdam.streams.engine.pipeline.RecordPaths;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the applications of a starting pipeline to the {@link Boundary}, and lets the recipients skip the results. No process reads
+ * Runs the applications of a starting pipeline to the {@link Boundary}, and lets the recipients skip the sent results. No process reads
  * beyond the boundary while it is stored, so each step can be repeated. Owned by the thread that starts the pipeline.
  */
 final class Replay {
@@ -32,6 +36,8 @@ final class Replay {
     private final LogClient logClient;
     private final PipelineRecords records;
     private final Boundary boundary;
+    private final SentResults sent;
+    private final RecordPaths paths;
     private final List<Recipient> recipients;
     private final Set<String> newInputs;
     private final BoundedReplay bounded;
@@ -42,6 +48,8 @@ final class Replay {
         this.logClient = instance.logClient();
         this.records = instance.records();
         this.boundary = boundary;
+        this.sent = new SentResults(records);
+        this.paths = review.graph().paths();
         this.recipients = recipients;
         var chain = new Chain(review, recipients, logClient);
         Map<String, List<Long>> ends = new TreeMap<>(boundary.inputs());
@@ -84,7 +92,7 @@ final class Replay {
     /** Returns what is not sent, or nothing if another instance has counted it. The applications are paused afterwards. */
     List<Unsent> run(boolean isEnding) throws InterruptedException {
         log.info(
-                "Pipeline {} processes its old input again, and sends no results of it to {}",
+                "Pipeline {} processes its old input again, and repeats no results of it to {}",
                 instance.definition().id(),
                 recipients.stream().map(Recipient::name).toList());
         bounded.addWholeTopics(newInputs, isEnding);
@@ -97,6 +105,7 @@ final class Replay {
                     ClosedWindows.record(instance.definition().graph(), logClient);
                 }
                 Boundary.delete(records);
+                sent.forget();
             }
         }
         bounded.lift();
@@ -110,13 +119,34 @@ final class Replay {
 
     private long skip(Recipient recipient) {
         return recipient.topics().stream()
-                .mapToLong(topic ->
-                        skip(recipient, topic, boundary.of(topic).orElse(Chain.ends(logClient, topic)), logClient))
+                .mapToLong(topic -> skip(recipient, topic))
                 .sum();
+    }
+
+    private long skip(Recipient recipient, String topic) {
+        List<Long> ends = boundary.of(topic).orElse(Chain.ends(logClient, topic));
+        if (!recipient.isOwnSink()) {
+            return skip(recipient, topic, ends, logClient);
+        }
+        Map<Integer, List<Range>> added = sent.findNew(topic, ends, paths.hasUpdates(topic));
+        Metadata stored = records.read();
+        NewResults.put(stored, recipient.group(), topic, logClient.topicId(topic), added);
+        stored.write();
+        return skip(recipient, topic, ends, added, logClient);
     }
 
     /** Lets a stopped recipient begin at some offsets of a topic, and returns the number of records before them. */
     static long skip(Recipient recipient, String topic, List<Long> offsets, LogClient logClient) {
+        return skip(recipient, topic, offsets, Map.of(), logClient);
+    }
+
+    /** @param added the offsets of the records that the recipient gets nevertheless, by partition */
+    private static long skip(
+            Recipient recipient,
+            String topic,
+            List<Long> offsets,
+            Map<Integer, List<Range>> added,
+            LogClient logClient) {
         if (offsets.isEmpty()) {
             return 0;
         }
@@ -126,8 +156,15 @@ final class Replay {
             existing.set(number, Math.min(existing.get(number), ends.get(number)));
         }
         long count = Chain.count(logClient, topic, Map.of(), existing);
-        if (recipient.skipTo(byPartition(topic, existing), logClient)) {
-            return count;
+        Map<TopicPartition, Long> firstNew = new HashMap<>();
+        added.forEach((number, ranges) -> firstNew.put(
+                new TopicPartition(topic, number), ranges.getFirst().from()));
+        long sentCount = added.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(range -> range.end() - range.from())
+                .sum();
+        if (recipient.skipTo(byPartition(topic, existing), firstNew, logClient)) {
+            return count - sentCount;
         }
         log.warn(
                 "Share group {} receives the {} recalculated records of topic {}, because it has workers or may not be changed",

@@ -35,6 +35,7 @@ final class SinkInput {
     private final PipelineRecords pipelineRecords;
     private final InputLags lags;
     private final Map<TopicPartition, Long> starts = new HashMap<>();
+    private final Map<TopicPartition, OffsetRanges> newResults = new HashMap<>();
     private Map<TopicPartition, OffsetRanges> skipped = Map.of();
     private boolean upserts;
 
@@ -74,6 +75,15 @@ final class SinkInput {
     /** Returns the offsets that were withdrawn when the sink was opened. */
     OffsetRanges skipped(TopicPartition partition) {
         return skipped.getOrDefault(partition, OffsetRanges.NONE);
+    }
+
+    /** Returns the {@link NewResults} of a partition. The first call for it reads the log. */
+    OffsetRanges newResults(String group, TopicPartition partition) {
+        String topicId = topicIds.getOrDefault(partition.topic(), "");
+        return newResults.computeIfAbsent(
+                partition,
+                any -> NewResults.of(
+                        pipelineRecords.read(group), group, partition.topic(), topicId, partition.partition()));
     }
 
     void assign(TopicPartition partition, long start) {

@@ -220,7 +220,7 @@ public final class SinkTask extends ConnectorTask {
         OffsetRanges withdrawn = open(input).skipped(batch.partition());
         OmittedOffsets omitted = open(job).omitted(batch.partition());
         for (int row = 0; row < batch.count() && batch.offset(row) < end; row++) {
-            if (withdrawn.contains(batch.offset(row)) || omitted.contains(batch.offset(row))) {
+            if (withdrawn.contains(batch.offset(row)) || isOmitted(omitted, batch.partition(), batch.offset(row))) {
                 continue;
             }
             pending.add(batch, row, topicId);
@@ -231,6 +231,11 @@ public final class SinkTask extends ConnectorTask {
             }
         }
         pending.advance(batch.partition(), end);
+    }
+
+    private boolean isOmitted(OmittedOffsets omitted, TopicPartition partition, long offset) {
+        return omitted.contains(offset)
+                && !open(input).newResults(group, partition).contains(offset);
     }
 
     private void flush() throws IOException {

@@ -103,6 +103,7 @@ public final class FoundSources {
     public static boolean isInternal(String applicationId, String topic) {
         return topic.endsWith(StoreDefinitions.topic(""))
                 || topic.endsWith(CompactedTopic.PIPELINE_SUFFIX)
+                || topic.endsWith(CompactedTopic.SENT_SUFFIX)
                 || topic.equals(ApplicationsTopic.NAME)
                 || topic.endsWith(ResetMarker.SUFFIX)
                 || topic.endsWith(ResetMarker.RESCALE_SUFFIX)

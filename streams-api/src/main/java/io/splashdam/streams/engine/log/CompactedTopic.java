@@ -21,6 +21,9 @@ public final class CompactedTopic {
      */
     public static final String PIPELINE_SUFFIX = "-splashdam-records";
 
+    /** Ends the name of the topic in which a pipeline keeps hashes of its sent results during a recalculation. It is not compacted. */
+    public static final String SENT_SUFFIX = "-splashdam-sent";
+
     /** The key that {@link #read} adds to definitions whose stores need a migration. They keep it until they have been migrated. */
     public static final String EARLIER_FORMAT = "@earlier-format";
 

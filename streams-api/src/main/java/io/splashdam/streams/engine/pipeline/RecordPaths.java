@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
+import io.splashdam.streams.engine.topology.StoreSerdes.Release;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.ArrayList;
@@ -160,6 +161,13 @@ public final class RecordPaths {
                 .filter(node -> !node.topics().isEmpty() && !node.topics().contains(topic))
                 .filter(source -> nodes.stream().noneMatch(writer -> writer.children.contains(source)));
         return !windows.stream().allMatch(Node::waitsForHolds) || !Collections.disjoint(passed(otherInputs), windows);
+    }
+
+    /** Returns true if a topic gets the updates of a table, and not only final results. */
+    public boolean hasUpdates(String topic) {
+        List<Node> tables = nodes.stream().filter(Node::isTable).toList();
+        return Reachable.from(tables, node -> node.hasFinalResults() ? Stream.empty() : node.children.stream()).stream()
+                .anyMatch(each -> each.node instanceof SinkNode sink && topic.equals(sink.topic()));
     }
 
     // ---------------------------------------------------------------- lookups
@@ -319,6 +327,18 @@ public final class RecordPaths {
         boolean hasState() {
             return is(processor ->
                     !processor.stores().isEmpty() && !processor.operator().joinsWithTable());
+        }
+
+        boolean isTable() {
+            return is(processor -> processor.operator().kind().isAggregation()
+                    || processor.operator().kind() == OperatorKind.TABLE_SOURCE);
+        }
+
+        boolean hasFinalResults() {
+            return OperatorKind.TIMERS.is(node)
+                    || is(processor -> processor.stores().stream()
+                            .filter(app.topology.storeNames()::contains)
+                            .anyMatch(store -> app.topology.storeSerdes(store).release() == Release.BY_EVENT_TIME));
         }
 
         boolean keepsRowsApart() {
