@@ -80,6 +80,24 @@ class NewestRowsIT extends SavedStateFixture {
     }
 
     @Test
+    void anOlderRecordOfAKeyLosesAfterItsTopicHasGrown() throws Exception {
+        String item = keyIn(1);
+        broker.client().createTopic("grown", 1, Map.of());
+        try (var writer = TopicWriter.of(broker, "grown", TEXT, TEXT)) {
+            for (int i = 0; i < 30_000; i++) {
+                writer.write("filler", "{\"item\":\"filler\",\"price\":1,\"note\":\"" + "x".repeat(200) + "\"}", 500);
+            }
+        }
+        write("grown", item, "{'item':'" + item + "','price':300}", 1_000);
+        Embedded.on(broker).unwrap(LogClient.class).growTopic("grown", 2);
+        write("grown", item, "{'item':'" + item + "','price':400}", 2_000);
+
+        runBounded(Pipeline.builder("p").sink("grown", sink()));
+
+        assertThat(rows("price from prices where item = '" + item + "'")).containsExactly("400");
+    }
+
+    @Test
     void theRecordsOfOneKeyKeepTheirOrder() throws Exception {
         write("prices", "e1", "{'item':'tea','price':400}", 2_000);
         runBounded(table());

@@ -10,6 +10,7 @@ import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SinkRecord;
 import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.task.RowParser.Parsed;
+import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * (docs/internals/design/connectors.md). The price of tea from 12:05 may be in one partition, and the price from 12:00
  * far behind in another. The sink then does not get the price from 12:00.
  *
- * <p>Records with the same key keep their order, so nothing is compared as long as all records have the key of their row. An instance
+ * <p>Records with the same key keep their order, so nothing is compared as long as all records have the key of their row, and are
+ * in the partition of that key. An instance
  * serves one opening of a sink, and is owned by the thread of the {@link SinkTask}.
  */
 final class NewestRows implements AutoCloseable {
@@ -45,6 +47,7 @@ final class NewestRows implements AutoCloseable {
     private @Nullable WrittenRows rows;
     private boolean hasSeenValue;
     private boolean hasSeenOtherKey;
+    private boolean hasSeenMovedKey;
 
     /** Must be called when the job has begun. */
     NewestRows(SinkConnector connector, SinkInput input, SinkJob job, SinkDecoder decoder, RowTies ties)
@@ -106,8 +109,9 @@ final class NewestRows implements AutoCloseable {
     /** A deletion always has the key of its row, so it tells nothing about the other records. */
     private boolean mayHaveOtherKeys(RowParser current, List<SinkRecord> stored, List<SinkRecord> decoded)
             throws IOException {
-        if (current.fields().key().isEmpty()) {
-            return false;
+        hasSeenMovedKey = hasSeenMovedKey || stored.stream().anyMatch(this::isInOtherPartition);
+        if (hasSeenMovedKey || current.fields().key().isEmpty()) {
+            return hasSeenMovedKey;
         }
         for (int i = 0; i < decoded.size() && !hasSeenOtherKey; i++) {
             byte[] value = decoded.get(i).value();
@@ -117,6 +121,14 @@ final class NewestRows implements AutoCloseable {
             }
         }
         return hasSeenOtherKey || !hasSeenValue;
+    }
+
+    /** The topic may have grown, so that newer records of the key are in another partition. Requires a sink with one topic. */
+    private boolean isInOtherPartition(SinkRecord record) {
+        byte[] key = record.key();
+        return key != null
+                && LogClient.partitionOf(key, input.partitions.size())
+                        != record.partition().partition();
     }
 
     /** Chooses the records of one write. They count only when the sink has accepted them. */
