@@ -55,7 +55,7 @@ public record PipelineSummary(
     }
 
     /**
-     * Counts the results of input that had been processed before a recalculation, or before a sink was added. {@link
+     * Counts the skipped results of input that had been processed before a recalculation, or before a sink was added. {@link
      * RecalculateOptions#resend} sends them.
      *
      * @param name {@code sink.NAME}, or {@code group.ID} for a share group

@@ -40,7 +40,10 @@ final class Deliveries implements Disruption {
         LATE_BATCH,
 
         /** A service is frozen beyond all deadlines, and gets the rest of its input soon afterwards. */
-        FREEZE
+        FREEZE,
+
+        /** A service gets the {@link #NIGHTS} from sources of exports. */
+        EXPORTS
     }
 
     /** @param groupOf returns the key that the operator gets for a key of the input */
@@ -56,8 +59,9 @@ final class Deliveries implements Disruption {
         this.deployments = deployments;
         List<SourceRecord> left = new ArrayList<>(scenario.input());
         switch (kind) {
-            case NIGHTS, FUTURE_LINE -> {
-                deployments.forEach(each -> each.setService(false));
+            case NIGHTS, FUTURE_LINE, EXPORTS -> {
+                deployments.forEach(each -> each.setService(kind == Kind.EXPORTS));
+                deployments.forEach(each -> each.setExports(kind == Kind.EXPORTS));
                 for (int night = 0; night < 2; night++) {
                     Map<String, Long> endsMs = scenario.pipeline().inputs().keySet().stream()
                             .collect(Collectors.toMap(topic -> topic, topic -> anyTimeMs(left, random)));
@@ -110,6 +114,7 @@ final class Deliveries implements Disruption {
         if (isOver()) {
             // The wall clock fires the last timers.
             deployments.forEach(each -> each.setService(true));
+            deployments.forEach(each -> each.setExports(false));
         }
         return 0;
     }

@@ -12,6 +12,7 @@ import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.StoreOpener;
 import io.splashdam.streams.engine.runtime.SimulatedThread;
+import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ final class Deployment {
     private final SimulatedLog log;
     private final OpenCalls calls;
     private boolean isService = true;
+    private boolean hasExports;
     private final Random random;
     private final InstantSource clock;
     private final int bufferBytes;
@@ -123,6 +125,10 @@ final class Deployment {
     }
 
     /** @param isOn false for bounded runs, in which the wall clock fires no timers */
+    void setExports(boolean isOn) {
+        hasExports = isOn;
+    }
+
     void setService(boolean isOn) {
         isService = isOn;
     }
@@ -147,6 +153,7 @@ final class Deployment {
                         clock,
                         calls::endSome));
         instance.thread.applicationClock().setInput(() -> true, () -> isService);
+        instance.thread.applicationClock().setSources(topic -> hasExports, topic -> ApplicationClock.NO_SOURCE);
         if (isLocal()) {
             instance.thread.startGroup(instances.indexOf(instance));
         } else {

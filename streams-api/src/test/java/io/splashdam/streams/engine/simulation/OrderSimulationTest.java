@@ -87,7 +87,7 @@ class OrderSimulationTest {
 
     @Test
     void timersWaitForInputThatArrivesInBatches() {
-        run(Simulation.FIRST_SEED_OF_DELIVERIES, 8);
+        run(Simulation.FIRST_SEED_OF_DELIVERIES, 10);
     }
 
     @Test
