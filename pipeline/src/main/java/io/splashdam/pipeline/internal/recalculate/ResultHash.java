@@ -9,10 +9,10 @@ record ResultHash(long ofKeyAndTime, long ofKeyAndValue) {
     static final int BYTES = 2 * Long.BYTES;
 
     static ResultHash of(Row result, Digester digester) {
-        byte[] key = result.key().copyOfBytes();
+        byte[] key = result.keyBytes();
         return new ResultHash(
                 digester.add(key).add(result.timestampMs()).finish().high(),
-                digester.add(key).add(result.value().copyOfBytes()).finish().high());
+                digester.add(key).add(result.valueBytes()).finish().high());
     }
 
     static ResultHash read(ByteBuffer from) {

@@ -135,8 +135,7 @@ final class SentResults {
         ResultMatches matches = new ResultMatches();
         long end = Math.min(kept.end, log.endOffset(hashes));
         new TopicScan(log, hashes.topic()).read(any -> kept.from, List.of(end), (partition, offset, row) -> {
-            ByteBuffer chunk =
-                    ByteBuffer.wrap(Objects.requireNonNull(row.value().copyOfBytes()));
+            ByteBuffer chunk = ByteBuffer.wrap(Objects.requireNonNull(row.valueBytes()));
             while (chunk.hasRemaining()) {
                 matches.addSent(ResultHash.read(chunk));
             }
@@ -145,7 +144,7 @@ final class SentResults {
     }
 
     private Digest keyOf(int partition, Row row) {
-        return digester.add(partition).add(row.key().copyOfBytes()).finish();
+        return digester.add(partition).add(row.keyBytes()).finish();
     }
 
     private static void add(long offset, List<Range> ranges) {
