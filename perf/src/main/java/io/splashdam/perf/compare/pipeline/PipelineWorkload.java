@@ -15,6 +15,8 @@ record PipelineWorkload(PipelineJob job, FlinkState state) {
                             new PipelineWorkload(GeneralJob.VISITS, FlinkState.HEAP),
                             new PipelineWorkload(GeneralJob.PAYMENTS, FlinkState.HEAP),
                             new PipelineWorkload(GeneralJob.ACCOUNTS, FlinkState.ROCKSDB),
+                            new PipelineWorkload(GeneralJob.SILENCES, FlinkState.HEAP),
+                            new PipelineWorkload(GeneralJob.HOTKEY, FlinkState.HEAP),
                             new PipelineWorkload(new AttemptsJob(), FlinkState.HEAP)))
             .toList();
 
