@@ -76,15 +76,13 @@ class NewResultsIT {
     }
 
     @Test
-    void changedCodeSendsFurtherResultsOnlyIfTheSentOnesAreFoundAgain() throws Exception {
+    void aLoweredThresholdRaisesNoAlertsForOldInput() throws Exception {
         export(2_000, 500, 200);
         run(program(orders -> above(1_000, orders).mapValues(Order::id)));
 
         run(program(orders -> above(400, orders).mapValues(order -> "large " + order.id())));
-        assertThat(pager.received()).containsExactly("large o1", "o0");
 
-        run(program(orders -> orders.selectKey((shop, order) -> order.id()).mapValues(Order::id)));
-        assertThat(pager.received()).containsExactly("large o1", "o0");
+        assertThat(pager.received()).containsExactly("o0");
     }
 
     /** The first runs have merged the updates in another way than the replay does. */

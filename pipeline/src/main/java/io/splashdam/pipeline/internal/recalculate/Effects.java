@@ -283,8 +283,13 @@ final class Effects {
         if (!hasBoundary()) {
             return;
         }
-        new SentResults(pipeline.records())
-                .keep(sentTopics(emptied), pending.map(Boundary::replaced).orElse(Set.of()), hasSameCode());
+        SentResults sent = new SentResults(pipeline.records());
+        if (hasSameCode()) {
+            sent.keep(sentTopics(emptied), pending.map(Boundary::replaced).orElse(Set.of()));
+        } else {
+            // An edited rule must not raise alerts for all of history.
+            sent.forget();
+        }
         Map<String, List<Long>> processed = chain.processed();
         Set<String> unread = new TreeSet<>(chain.inputs());
         unread.removeAll(processed.keySet());

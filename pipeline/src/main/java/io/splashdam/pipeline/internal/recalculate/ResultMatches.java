@@ -17,13 +17,13 @@ final class ResultMatches implements AutoCloseable {
     private final DigestTable equal = new DigestTable(2);
     private final DigestTable byTime = new DigestTable(1);
     private final DigestTable byValue = new DigestTable(1);
-    private long unpaired;
+    private long sentCount;
 
     void addSent(ResultHash result) {
         equal.increase(equal.add(whole(result)), UNPAIRED, 1);
         byTime.increase(byTime.add(time(result)), UNPAIRED, 1);
         byValue.increase(byValue.add(value(result)), UNPAIRED, 1);
-        unpaired++;
+        sentCount++;
     }
 
     void reserve(ResultHash result) {
@@ -36,16 +36,13 @@ final class ResultMatches implements AutoCloseable {
 
     /** Returns true if a result has been sent. */
     boolean take(ResultHash result) {
-        boolean isPaired = decrease(equal, whole(result), RESERVED)
+        return decrease(equal, whole(result), RESERVED)
                 || decrease(byTime, time(result), UNPAIRED)
                 || decrease(byValue, value(result), UNPAIRED);
-        unpaired -= isPaired ? 1 : 0;
-        return isPaired;
     }
 
-    /** Returns the number of sent results that have not been found again. */
-    long unpaired() {
-        return unpaired;
+    long sentCount() {
+        return sentCount;
     }
 
     private static boolean decrease(DigestTable table, Digest digest, int column) {

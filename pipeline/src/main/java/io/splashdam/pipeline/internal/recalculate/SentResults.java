@@ -37,12 +37,8 @@ final class SentResults {
     private final TopicPartition hashes;
     private final Digester digester = new Digester();
 
-    /**
-     * Says where the hashes of one topic are. It is stored as JSON, so the names are part of the format.
-     *
-     * @param sameCode false if the replay has other code than the sent results had
-     */
-    record Kept(long from, long end, long count, boolean sameCode) {}
+    /** Says where the hashes of one topic are. It is stored as JSON, so the names are part of the format. */
+    record Kept(long from, long end, long count) {}
 
     SentResults(PipelineRecords records) {
         this.records = records;
@@ -56,24 +52,22 @@ final class SentResults {
      *
      * @param replaying the topics that an unfinished recalculation has emptied. They keep their hashes
      */
-    void keep(Set<String> topics, Set<String> replaying, boolean isSameCode) {
+    void keep(Set<String> topics, Set<String> replaying) {
         Metadata stored = records.read();
-        Map.copyOf(stored.all(TYPE)).forEach((topic, kept) -> {
-            if (replaying.contains(topic)) {
-                stored.put(TYPE, topic, new Kept(kept.from, kept.end, kept.count, kept.sameCode && isSameCode));
-            } else {
+        for (String topic : List.copyOf(stored.all(TYPE).keySet())) {
+            if (!replaying.contains(topic)) {
                 stored.delete(TYPE, topic);
             }
-        });
+        }
         for (String topic : topics) {
             if (!replaying.contains(topic) && !cluster.isCompacted(topic) && !cluster.hasExpired(topic, List.of())) {
-                stored.put(TYPE, topic, write(topic, isSameCode));
+                stored.put(TYPE, topic, write(topic));
             }
         }
         stored.write();
     }
 
-    private Kept write(String topic, boolean isSameCode) {
+    private Kept write(String topic) {
         log.createTopicIfAbsent(hashes.topic(), 1, Map.of("cleanup.policy", "delete", "retention.ms", "-1"));
         long from = log.endOffset(hashes);
         long[] count = {0};
@@ -87,7 +81,7 @@ final class SentResults {
             });
             append(chunk, writer);
         }
-        return new Kept(from, log.endOffset(hashes), count[0], isSameCode);
+        return new Kept(from, log.endOffset(hashes), count[0]);
     }
 
     private void append(ByteBuffer chunk, OutputTransaction writer) {
@@ -109,7 +103,7 @@ final class SentResults {
         }
         try (ResultMatches matches = read(kept);
                 DigestTable lastOffsets = new DigestTable(1)) {
-            if (matches.unpaired() != kept.count) {
+            if (matches.sentCount() != kept.count) {
                 return Map.of();
             }
             TopicScan replayed = new TopicScan(log, topic);
@@ -126,8 +120,7 @@ final class SentResults {
                     add(offset, found.computeIfAbsent(partition, any -> new ArrayList<>()));
                 }
             });
-            // Other code may have given a sent result another key, or another time and value.
-            return kept.sameCode || matches.unpaired() <= 0 ? found : Map.of();
+            return found;
         }
     }
 
