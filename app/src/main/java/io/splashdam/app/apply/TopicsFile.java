@@ -12,8 +12,13 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MappingIterator;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLMapper;
+import tools.jackson.dataformat.yaml.YAMLReadFeature;
+import tools.jackson.dataformat.yaml.YAMLSchema;
 
 /**
  * Parses the file of {@code apply}. Pure.
@@ -31,7 +36,10 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
  * </pre>
  */
 final class TopicsFile {
-    private static final ObjectMapper YAML = YAMLMapper.builder()
+    private static final ObjectMapper YAML = YAMLMapper.builder(YAMLFactory.builder()
+                    .yamlSchema(YAMLSchema.CORE)
+                    .disable(YAMLReadFeature.EMPTY_STRING_AS_NULL)
+                    .build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
     private static final Set<String> KNOWN = Set.of("partitions", "replication-factor", "configs");
@@ -49,8 +57,14 @@ final class TopicsFile {
     }
 
     private static JsonNode read(String text, String file) {
-        try {
-            return YAML.readTree(text);
+        try (MappingIterator<JsonNode> all = YAML.readerFor(JsonNode.class).readValues(YAML.createParser(text))) {
+            List<JsonNode> documents = all.readAll();
+            documents.removeIf(each -> each.isValueNode() && each.asString("").isEmpty());
+            if (documents.size() > 1) {
+                throw CommandFailure.usage(
+                        file + " contains several documents", "list all topics under one key topics");
+            }
+            return documents.isEmpty() ? MissingNode.getInstance() : documents.getFirst();
         } catch (JacksonException e) {
             String where = e.getLocation() == null
                     ? ""

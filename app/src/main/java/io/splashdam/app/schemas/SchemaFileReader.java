@@ -104,7 +104,10 @@ final class SchemaFileReader {
                         .map(each -> each.group(1))
                         .filter(each -> !ProtobufSchema.isBuiltIn(each))
                         .forEach(names::add);
-            case JSON -> json(text).findValuesAsString("$ref").forEach(each -> names.add(each.replaceFirst("#.*", "")));
+            case JSON ->
+                json(text)
+                        .findValues("$ref")
+                        .forEach(each -> names.add(each.asString("").replaceFirst("#.*", "")));
             case AVRO -> addAvroNames(json(text), "", new HashSet<>(), names);
         }
         names.remove("");

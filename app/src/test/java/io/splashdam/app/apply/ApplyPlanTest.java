@@ -38,6 +38,16 @@ class ApplyPlanTest {
     }
 
     @Test
+    void aFileHasTheScalarsOfYamlAndOneDocument() {
+        var actual = Map.of("t", topic("t", 1, Map.of("segment.ms", "5")));
+        String file = "---\ntopics: {t: {configs: {segment.ms: ~, preallocate: True}}}\n---\n";
+
+        assertThat(plan(file, actual, false).steps().getFirst().text()).contains("5 → (default)", "→ true");
+        assertThatThrownBy(() -> plan(file + "topics: {u: {}}", actual, false))
+                .hasMessageStartingWith("topics.yaml contains several documents");
+    }
+
+    @Test
     void onlyPruneDeletesAndNeverInternalTopics() {
         var actual = new HashMap<String, ActualTopic>();
         actual.put("old", topic("old", 1, Map.of()));

@@ -6,6 +6,7 @@ import io.splashdam.connect.internal.parse.JsonText;
 import io.splashdam.connect.internal.parse.JsonTokens;
 import io.splashdam.connect.internal.parse.Keys;
 import io.splashdam.connect.internal.parse.StrictText;
+import io.splashdam.streams.engine.values.JsonFactories;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -33,8 +34,10 @@ import tools.jackson.databind.json.JsonMapper;
  *     {@code {"$oid":"a1"}}
  */
 public record JsonLines(@Nullable String key) implements RecordFormat {
-    private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().build();
+    private static final ObjectMapper JSON = JsonMapper.builder(
+                    JsonFactories.builder().build())
+            .configureForJackson2()
+            .build();
 
     /** Also matches strings, so that their content is skipped. */
     private static final Pattern NON_FINITE = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(NaN|-?Infinity)");

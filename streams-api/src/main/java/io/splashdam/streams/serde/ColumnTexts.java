@@ -1,5 +1,6 @@
 package io.splashdam.streams.serde;
 
+import io.splashdam.streams.engine.values.JsonFactories;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,7 @@ import tools.jackson.databind.util.TokenBuffer;
 // A mapper's deserializers are never serialized.
 @SuppressWarnings("serial")
 final class ColumnTexts {
-    private static final JsonFactory JSON =
-            JsonFactory.builderWithJackson2Defaults().build();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
     private static final String HEX_PREFIX = "\\x";
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
@@ -61,7 +61,6 @@ final class ColumnTexts {
 
     static Object readJson(JsonParser in, ValueDeserializer<?> reader, DeserializationContext context) {
         try (JsonParser inner = JSON.createParser(context, in.getString())) {
-
             inner.nextToken();
             Object value = reader.deserialize(inner, context);
             if (inner.nextToken() != null) {

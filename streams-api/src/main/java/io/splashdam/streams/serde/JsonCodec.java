@@ -196,7 +196,6 @@ final class JsonCodec<T> implements CodecSerde<T> {
             }
         } catch (JacksonException e) {
             throw new SerializationException("A " + type.getName() + " cannot be written as JSON: " + reason(e), e);
-
         } finally {
             meter.exit();
         }

@@ -1,12 +1,10 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import io.splashdam.streams.engine.values.JsonFactories;
 import java.time.ZonedDateTime;
 import java.util.Locale;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.core.StreamWriteConstraints;
-import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationContext;
@@ -23,8 +21,6 @@ import tools.jackson.databind.util.StdDateFormat;
 
 /** Configures the mappers of {@link JsonSerde}. */
 final class MapperRules {
-    private static final int MAX_DEPTH = 1_000;
-
     private MapperRules() {}
 
     static JsonMapper.Builder builder() {
@@ -53,15 +49,7 @@ final class MapperRules {
      * bytes. Jackson's own switch for that leaves out the rules that follow it here. {@code StoredJsonTest} has the bytes.
      */
     private static JsonMapper.Builder storedFormat() {
-        JsonFactory factory = JsonFactory.builderWithJackson2Defaults()
-                .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxNestingDepth(MAX_DEPTH)
-                        .build())
-                .streamWriteConstraints(StreamWriteConstraints.builder()
-                        .maxNestingDepth(MAX_DEPTH)
-                        .build())
-                .build();
-        return JsonMapper.builder(factory)
+        return JsonMapper.builder(JsonFactories.builder().build())
                 .configureForJackson2()
                 .defaultDateFormat(new StdDateFormat().withZeroOffsetAsZ(false))
                 // Setting the format has switched this off.
@@ -70,6 +58,7 @@ final class MapperRules {
                 .changeDefaultVisibility(usual ->
                         usual.withCreatorVisibility(Visibility.ANY).withScalarConstructorVisibility(Visibility.ANY))
                 .addModule(new SimpleModule("splashdam-texts")
+                        .setDeserializerModifier(new LocaleTexts())
                         .addSerializer(Locale.class, ToStringSerializer.instance)
                         .addKeySerializer(Locale.class, new ToStringKey())
                         .addKeySerializer(ZonedDateTime.class, new ToStringKey()));

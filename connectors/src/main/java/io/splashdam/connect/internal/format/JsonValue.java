@@ -8,6 +8,7 @@ import io.splashdam.pipeline.connector.FieldType;
 import io.splashdam.pipeline.connector.FieldType.Kind;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.values.InstantText;
+import io.splashdam.streams.engine.values.JsonFactories;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.DateTimeException;
@@ -38,7 +39,7 @@ import tools.jackson.core.json.JsonFactory;
 record JsonValue(JsonToken token, String text) {
     static final JsonValue NULL = new JsonValue(JsonToken.VALUE_NULL, "null");
 
-    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
+    private static final JsonFactory JSON = JsonFactories.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
     private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d{0,999})(\\.\\d{1,999})?([eE][-+]?\\d{1,4})?");

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.parse;
 
+import io.splashdam.streams.engine.values.JsonFactories;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import tools.jackson.core.JacksonException;
@@ -24,7 +25,7 @@ public final class JsonElements {
     /** The characters of numbers, {@code null}, {@code true} and {@code false}, and those between them. */
     private static final String IN_SCALARS = "0123456789+-.E \tnulltruefalse";
 
-    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
+    private static final JsonFactory JSON = JsonFactories.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .build();
 

@@ -1,5 +1,6 @@
 package io.splashdam.connect.internal.parse;
 
+import io.splashdam.streams.engine.values.JsonFactories;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.core.JsonParser;
@@ -9,7 +10,7 @@ import tools.jackson.core.json.JsonFactory;
 /** Reads the tokens of a JSON text. Pure. */
 public final class JsonTokens {
     /** Otherwise the factory would keep the field names that clients have sent. */
-    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
+    private static final JsonFactory JSON = JsonFactories.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .build();
 

@@ -103,6 +103,13 @@ class JsonValuesTest {
     }
 
     @Test
+    void aRecordMayHaveAThousandLevels() throws BadFormat {
+        byte[] deep = ("{\"a\":".repeat(1000) + "1" + "}".repeat(1000)).getBytes(ISO_8859_1);
+
+        assertThat(new JsonValues(null, AddedFields.NONE).parse(deep, 10)).hasSize(1);
+    }
+
+    @Test
     void deepNestingAndOtherCharsetsAreRefused() {
         assertThatThrownBy(() -> parse(null, "[".repeat(100_000))).hasMessageStartingWith("record 1 exceeds a limit");
         assertThatThrownBy(() -> new JsonValues(null, AddedFields.NONE).parse("\"é\"".getBytes(ISO_8859_1), 10))

@@ -2,6 +2,7 @@ package io.splashdam.pipeline.internal.benchmark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * Locates a text or a number in a JSON value.
@@ -20,15 +20,12 @@ import tools.jackson.core.json.JsonFactory;
  * @param text these bytes, in which escapes are not resolved
  */
 record JsonField(String name, int from, int to, String text, boolean isQuoted) {
-    private static final JsonFactory JSON =
-            JsonFactory.builderWithJackson2Defaults().build();
-
     /** Returns the fields in their order, or none if the value is not a JSON object. */
     static List<JsonField> allOf(byte @Nullable [] value) {
         if (value == null || value.length == 0 || value[0] == 0) {
             return List.of();
         }
-        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), value)) {
+        try (JsonParser parser = SerdeFormat.JSON.createParser(ObjectReadContext.empty(), value)) {
             return parser.nextToken() == JsonToken.START_OBJECT ? read(parser, value) : List.of();
         } catch (JacksonException e) {
             return List.of();

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.reread;
 
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.streams.engine.pipeline.SerdeFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -12,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class Fields {
 
     private static final ObjectMapper JSON =
-            JsonMapper.builderWithJackson2Defaults().build();
+            JsonMapper.builder(SerdeFormat.JSON).configureForJackson2().build();
 
     private Fields() {}
 
@@ -24,8 +25,7 @@ final class Fields {
             JsonNode object = value == null ? null : JSON.readTree(value);
             if (object != null) {
                 object.properties()
-                        .forEach(field ->
-                                fields.put(field.getKey(), field.getValue().toString()));
+                        .forEach(field -> fields.put(field.getKey(), JSON.writeValueAsString(field.getValue())));
             }
             return fields;
         } catch (JacksonException notJson) {

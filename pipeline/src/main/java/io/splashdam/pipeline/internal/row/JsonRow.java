@@ -14,7 +14,6 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
 /**
@@ -30,8 +29,11 @@ public final class JsonRow {
     public static final String CLASS_FIELD = SerdeFormat.CLASS_FIELD;
 
     /** Has no limits for single values, because the size of a record is already limited. */
-    private static final JsonFactory JSON = JsonFactory.builderWithJackson2Defaults()
-            .streamReadConstraints(StreamReadConstraints.builder()
+    private static final JsonFactory JSON = SerdeFormat.JSON
+            .rebuild()
+            .streamReadConstraints(SerdeFormat.JSON
+                    .streamReadConstraints()
+                    .rebuild()
                     .maxNumberLength(Integer.MAX_VALUE)
                     .maxStringLength(Integer.MAX_VALUE)
                     .build())

@@ -112,7 +112,7 @@ record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values)
 
     static boolean allows(JsonNode types, String type) {
         return (types.isArray() ? types.valueStream() : Stream.of(types))
-                .map(JsonNode::asString)
+                .map(each -> each.asString(""))
                 .anyMatch(name -> name.equals(type) || (name.equals("number") && type.equals("integer")));
     }
 
@@ -163,7 +163,7 @@ record JsonCase(String type, List<JsonNode> parts, @Nullable Set<String> values)
     List<String> required() {
         return all("required")
                 .flatMap(JsonNode::valueStream)
-                .map(JsonNode::asString)
+                .map(each -> each.asString(""))
                 .toList();
     }
 

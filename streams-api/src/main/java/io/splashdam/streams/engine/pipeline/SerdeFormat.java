@@ -6,12 +6,14 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.JsonClass;
 import io.splashdam.streams.engine.serde.StandardCodecs;
+import io.splashdam.streams.engine.values.JsonFactories;
 import io.splashdam.streams.engine.values.SealedJson;
 import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.serde.JsonSerde;
 import java.util.List;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.ObjectMapper;
 
 /**
@@ -25,7 +27,10 @@ public final class SerdeFormat {
     /** The field of JSON that names the member of a sealed type. */
     public static final String CLASS_FIELD = SealedTypes.PROPERTY;
 
-    /** Writes the JSON of all classes for which the application has no mapper of its own.  */
+    /** Creates parsers with the limits that all keys and values have. */
+    public static final JsonFactory JSON = JsonFactories.builder().build();
+
+    /** Writes the JSON of all classes for which the application has no mapper of its own. */
     public static final ObjectMapper DEFAULT_MAPPER = JsonSerde.newMapper()
             .rebuild()
             .addModule(SealedJson.module(generator -> false))

@@ -40,8 +40,7 @@ import tools.jackson.databind.util.TokenBuffer;
 // A mapper's introspectors are never serialized.
 @SuppressWarnings("serial")
 public final class SealedJson extends NopAnnotationIntrospector {
-    private static final JsonFactory JSON =
-            JsonFactory.builderWithJackson2Defaults().build();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
 
     private final Predicate<JsonGenerator> writesKey;
 
@@ -189,7 +188,6 @@ public final class SealedJson extends NopAnnotationIntrospector {
         /** Reads the JSON in a text, which a source gives for a column. */
         private Object readColumn(JsonParser in, DeserializationContext context) {
             try (JsonParser inner = JSON.createParser(context, in.getString())) {
-
                 inner.nextToken();
                 Object value = deserializeTypedFromAny(inner, context);
                 if (inner.nextToken() != null) {

@@ -1,6 +1,7 @@
 package io.splashdam.connect.internal.http.sink;
 
 import io.splashdam.connect.internal.parse.JsonText;
+import io.splashdam.streams.engine.values.JsonFactories;
 import java.nio.charset.StandardCharsets;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -10,7 +11,8 @@ import tools.jackson.databind.node.MissingNode;
 
 /** Parses and writes JSON trees. Pure. */
 final class JsonTrees {
-    private static final ObjectMapper MAPPER = new JsonMapper();
+    private static final ObjectMapper MAPPER =
+            new JsonMapper(JsonFactories.builder().build());
 
     private JsonTrees() {}
 

@@ -7,6 +7,7 @@ import io.splashdam.connect.internal.jdbc.sql.Dialect;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.internal.row.BadRowException;
 import io.splashdam.pipeline.internal.row.JsonRow.Literal;
+import io.splashdam.streams.engine.values.JsonFactories;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.sql.Connection;
@@ -29,8 +30,7 @@ import tools.jackson.core.json.JsonFactory;
  * followed by the {@linkplain SourceColumn#expression expressions} of some of them.
  */
 final class RowReader {
-    private static final JsonFactory JSON =
-            JsonFactory.builderWithJackson2Defaults().build();
+    private static final JsonFactory JSON = JsonFactories.builder().build();
 
     private final List<SourceColumn> columns = new ArrayList<>();
     private final List<Integer> indexes = new ArrayList<>();
