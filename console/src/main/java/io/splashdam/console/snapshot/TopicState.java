@@ -31,6 +31,7 @@ public record TopicState(TopicImage image, Map<Integer, Replica> leaders, double
                 || name.endsWith("-store-definitions")
                 || name.endsWith("-writer-progress")
                 || name.endsWith("-store-replay")
+                || name.endsWith("-splashdam-replay")
                 || OF_WORKERS.matcher(name).matches()
                 || name.endsWith("-splashdam-records")
                 || name.endsWith("-splashdam-reset");

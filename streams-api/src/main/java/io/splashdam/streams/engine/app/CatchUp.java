@@ -6,6 +6,7 @@ import io.splashdam.streams.engine.commit.EndOffsetCheck;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.input.StoppedWriters;
 import io.splashdam.streams.engine.log.Fills;
+import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.order.MergeState;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -15,9 +16,11 @@ import io.splashdam.streams.engine.plan.order.OrderPlan;
 import io.splashdam.streams.engine.plan.order.PipelineGraph.Vertex;
 import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.task.CallMarks;
+import io.splashdam.streams.engine.task.LetterHeaders;
 import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
@@ -151,7 +154,28 @@ public record CatchUp(Lifecycle app) {
                 thread -> thread.latches().followReplays(), leastNs - deadlineNs > 0 ? leastNs : deadlineNs);
     }
 
-    private static boolean mayTakeReplays(ProcessorTopology resolved) {
+    private boolean mayTakeReplays(ProcessorTopology resolved) {
+        return hasRetries(resolved) || hasWrittenLetters();
+    }
+
+    private boolean hasWrittenLetters() {
+        InstanceContext context = app.context();
+        boolean mayWrite = context.supervision().skips().isSupervised()
+                || !context.settings().handlers().failsAlways();
+        try {
+            return mayWrite
+                    && !Profile.isKafkaStreams()
+                    && context.logClient().partitionCount(context.applicationId() + LetterHeaders.TOPIC_SUFFIX) > 0;
+        } catch (LogAccessFailure e) {
+            if (LogAccessFailure.isTimeout(e)) {
+                throw e;
+            }
+            // An application that may not see the topic has not created it.
+            return false;
+        }
+    }
+
+    private static boolean hasRetries(ProcessorTopology resolved) {
         return resolved.subTopologies().stream()
                 .flatMap(subTopology -> subTopology.nodes().stream())
                 .anyMatch(node -> node instanceof ProcessorNode processor

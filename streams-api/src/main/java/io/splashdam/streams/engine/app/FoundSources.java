@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.settings.AppSettings;
+import io.splashdam.streams.engine.task.LetterHeaders;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.processor.TimestampExtractor;
@@ -107,6 +108,7 @@ public final class FoundSources {
                 || topic.endsWith(ResetMarker.SUFFIX)
                 || topic.endsWith(ResetMarker.RESCALE_SUFFIX)
                 || topic.endsWith(ProgressTopic.SUFFIX)
+                || topic.endsWith(LetterHeaders.TOPIC_SUFFIX)
                 || (topic.startsWith(applicationId + "-")
                         && (topic.endsWith("-changelog")
                                 || topic.endsWith("-repartition")

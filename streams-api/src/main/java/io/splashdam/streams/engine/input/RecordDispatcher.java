@@ -197,6 +197,10 @@ public final class RecordDispatcher {
         }
     }
 
+    public boolean hasWorkers() {
+        return workers != null;
+    }
+
     /** Stops the workers and the scans. From now on, only the records for which workers have called functions are processed. */
     public void stopWorkers(OrderPlan order) {
         scanner.setQueues(List.of());

@@ -27,6 +27,11 @@ public final class Origin {
 
     private static final byte[] NO_BYTES = {};
 
+    // Say in a written position where the record was read.
+    private static final byte UNREAD = 0;
+    private static final byte READ_BY_TASK = 1;
+    private static final byte READ_EARLIER = 2;
+
     private final @Nullable Field key;
     private final @Nullable Field value;
     private @Nullable String id;
@@ -35,6 +40,11 @@ public final class Origin {
     private long readOffset;
     private int row = -1;
     private boolean isCarried;
+
+    /** The topic of the task's source, with the name that it has in the topology. Null if it is unknown. */
+    private @Nullable String source;
+
+    private @Nullable Header inputHeader;
 
     /** The value of the source record, if an inserted exchange has delivered another one. */
     private @Nullable Field sourceValue;
@@ -52,6 +62,8 @@ public final class Origin {
         this.readOffset = position.readOffset;
         this.row = position.row;
         this.isCarried = position.isCarried;
+        this.source = position.source;
+        this.inputHeader = position.inputHeader;
         this.sourceValue = position.sourceValue;
         if (position.hasLine()) {
             setLine(position.copyOfLine(), 0, position.lineLength, position.isFirstRow);
@@ -92,6 +104,26 @@ public final class Origin {
         moveTo(source, offset == NO_OFFSET ? read : source, offset == NO_OFFSET ? readOffset : offset);
         row = -1;
         isCarried = true;
+    }
+
+    /** Sets what {@link #source} returns. */
+    public void setSource(String topic) {
+        source = topic;
+    }
+
+    /** Returns the topic of the topology from which the task has read the record, or null if that is unknown. */
+    public @Nullable String source() {
+        return source;
+    }
+
+    void setInputHeader(@Nullable Header header) {
+        inputHeader = header;
+    }
+
+    /** Returns the {@link InputHeader} of a record from a repartition topic, or null. */
+    @Nullable
+    Header inputHeader() {
+        return inputHeader;
     }
 
     /** Sets what {@link #rawValue} returns. With null, that is the value that the task has read. */
@@ -250,6 +282,11 @@ public final class Origin {
         return raw == null ? null : raw.copyOfBytes();
     }
 
+    /** Returns a copy of the value that the task has read. Behind an inserted exchange, it can differ from {@link #rawValue}. */
+    public byte @Nullable [] ownValue() {
+        return value == null ? null : value.copyOfBytes();
+    }
+
     /** Returns the same position and record with another id. */
     public Origin withId(@Nullable String derived) {
         return new Origin(this, key, value, derived);
@@ -285,6 +322,43 @@ public final class Origin {
         Field rawKey = Field.of(StoredRow.readSized(from), StandardCodecs.BYTE_ARRAY);
         Field rawValue = Field.of(StoredRow.readSized(from), StandardCodecs.BYTE_ARRAY);
         return hasRecord ? origin.withRecord(rawKey, rawValue) : origin;
+    }
+
+    /** Writes all that names the record, so that a replay of its dead letter has the same position. */
+    public void writePosition(ByteSink into) {
+        writePartition(partition, into);
+        into.writeByte(read == null ? UNREAD : read == partition ? READ_BY_TASK : READ_EARLIER);
+        writePartition(Objects.requireNonNullElse(read, partition), into);
+        into.writeLong(readOffset);
+        into.writeInt(row);
+        StoredRow.writeText(id, into);
+        StoredRow.writeSized(hasLine() ? copyOfLine() : null, into);
+        StoredRow.writeSized(inputHeader == null ? null : inputHeader.value(), into);
+    }
+
+    private static void writePartition(TopicPartition written, ByteSink into) {
+        StoredRow.writeText(written.topic(), into);
+        into.writeInt(written.partition());
+    }
+
+    /** Takes the position that {@link #writePosition} has written. The task commits no offset for such a record. */
+    public Origin readPosition(ByteBuffer from) {
+        partition = readPartition(from);
+        byte where = from.get();
+        TopicPartition earlier = readPartition(from);
+        read = where == UNREAD ? null : where == READ_BY_TASK ? partition : earlier;
+        readOffset = from.getLong();
+        row = from.getInt();
+        id = StoredRow.readText(from);
+        byte[] line = StoredRow.readSized(from);
+        setLine(line == null ? null : new RecordHeader(LineHeader.KEY, line));
+        inputHeader = InputHeader.withValue(StoredRow.readSized(from));
+        isCarried = true;
+        return this;
+    }
+
+    private static TopicPartition readPartition(ByteBuffer from) {
+        return new TopicPartition(Objects.requireNonNull(StoredRow.readText(from)), from.getInt());
     }
 
     /** Returns an equal origin that stays valid after the operator has returned. */

@@ -82,11 +82,18 @@ public final class Output {
         excludedName = child;
     }
 
-    /** Disconnects all other children until the returned action is run. */
+    /** Disconnects all other children, except the excluded one, until the returned action is run. */
     public Runnable keepOnly(List<String> kept) {
         Child[] all = children;
-        children = Stream.of(all).filter(child -> kept.contains(child.name)).toArray(Child[]::new);
-        return () -> children = all;
+        int excluded = excludedChild;
+        children = Stream.of(all)
+                .filter(child -> kept.contains(child.name) || child.name.equals(excludedName))
+                .toArray(Child[]::new);
+        excludedChild = excludedName == null ? excluded : indexOf(excludedName);
+        return () -> {
+            children = all;
+            excludedChild = excluded;
+        };
     }
 
     /** Replaces the handler for the exceptions of the children. */

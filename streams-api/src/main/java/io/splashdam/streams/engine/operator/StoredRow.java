@@ -64,11 +64,13 @@ public final class StoredRow {
         from.position(from.position() + Math.max(0, length));
     }
 
-    static void writeText(@Nullable String text, ByteSink into) {
+    /** Writes a text, which may be null, like {@link #writeSized}. */
+    public static void writeText(@Nullable String text, ByteSink into) {
         writeSized(text == null ? null : text.getBytes(StandardCharsets.UTF_8), into);
     }
 
-    static @Nullable String readText(ByteBuffer from) {
+    /** Reads what {@link #writeText} has written. */
+    public static @Nullable String readText(ByteBuffer from) {
         byte[] bytes = readSized(from);
         return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
     }

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,11 @@ public final class WaitingFormat {
         this.values = values;
     }
 
+    /** Returns the codecs of the classes that need no serde. */
+    public static Stream<Codec<?>> standardCodecs() {
+        return STANDARD.stream().map(Map.Entry::getValue);
+    }
+
     /** Returns the bytes of a row, or null if no codec fits its key or value. */
     byte @Nullable [] write(Row row) {
         ByteSink into = new ByteSink(256);
@@ -95,7 +101,8 @@ public final class WaitingFormat {
             Object object = field.get();
             int index = object == null ? DECLARED : side.choose(object);
             Codec<?> codec = side.codec(index);
-            byte[] bytes = object == null || codec == null ? null : bytesIfReadBack(object, codec, index == DECLARED);
+            byte[] bytes =
+                    object == null || codec == null ? null : bytesIfReadBack(object, codec, index == DECLARED, buffer);
             into.writeByte(index);
             StoredRow.writeSized(bytes, into);
             return object == null || bytes != null;
@@ -105,8 +112,12 @@ public final class WaitingFormat {
         }
     }
 
-    /** Many classes have no {@code equals}. The bytes are compared instead if the topology has declared the codec. */
-    private byte @Nullable [] bytesIfReadBack(Object object, Codec<?> codec, boolean isDeclared) {
+    /**
+     * Returns the bytes of an object, or null if the codec reads them as another one. Many classes have no {@code equals}. The bytes are
+     * compared instead if the topology has declared the codec.
+     */
+    public static byte @Nullable [] bytesIfReadBack(
+            Object object, Codec<?> codec, boolean isDeclared, ByteSink buffer) {
         byte[] bytes = Field.of(object).toArray(codec, buffer);
         Object read = codec.deserialize(bytes, 0, bytes.length);
         boolean isSame = Objects.deepEquals(object, read)

@@ -21,6 +21,7 @@ import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.task.LetterHeaders;
 import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
@@ -71,6 +72,7 @@ public record StoredApplication(LogClient logClient, String id) {
     public static boolean hasFixedName(String id, String topic) {
         return topic.equals(id + DEFINITIONS)
                 || topic.equals(id + ProgressTopic.SUFFIX)
+                || topic.equals(id + LetterHeaders.TOPIC_SUFFIX)
                 || topic.equals(id + ResetMarker.RESCALE_SUFFIX);
     }
 

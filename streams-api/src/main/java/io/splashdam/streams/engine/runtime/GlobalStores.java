@@ -241,6 +241,7 @@ public final class GlobalStores implements AutoCloseable {
                     new LocalPartitions(),
                     topic -> topic,
                     topic -> "",
+                    null,
                     topic -> 0,
                     name -> name,
                     name -> null,

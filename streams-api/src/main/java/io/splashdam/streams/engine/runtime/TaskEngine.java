@@ -343,9 +343,9 @@ public final class TaskEngine implements AutoCloseable {
         source.setOutOfRangePolicy(startOffsets.outOfRange(taskExecutor::nowMs, () -> isOutdated = true));
     }
 
-    /** Returns true if a source topic has been created again, so that a new engine has to continue after a commit. */
+    /** Returns true if a new engine has to continue after a commit, for example because a source topic has been created again. */
     boolean isOutdated() {
-        return isOutdated;
+        return isOutdated || taskExecutor.hasLettersForWorkers();
     }
 
     /**
@@ -383,9 +383,9 @@ public final class TaskEngine implements AutoCloseable {
         return registry.dispatcher();
     }
 
-    /** See {@link Replays#check}. */
+    /** See {@link TaskExecutor#checkReplays}. */
     BooleanSupplier checkReplays() {
-        return taskExecutor.replays().check();
+        return taskExecutor.checkReplays();
     }
 
     /** Returns true if there is something to commit. */

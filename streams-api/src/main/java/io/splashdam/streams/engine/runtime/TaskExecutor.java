@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -48,6 +49,7 @@ final class TaskExecutor {
     private final RecordDispatcher dispatcher;
     private final DeferredWork deferred;
     private final Replays replays;
+    private final ReturnedLetters letters;
     private final List<IdlePartitions> idlePartitions;
 
     private List<Task> upstreamFirst = List.of();
@@ -76,6 +78,7 @@ final class TaskExecutor {
         this.dispatcher = registry.dispatcher();
         this.deferred = new DeferredWork(timeSlice);
         this.replays = new Replays(logClient);
+        this.letters = registry.returnedLetters();
         this.idlePartitions = registry.order().sourcesThatMeetBehindHolders().stream()
                 .map(sources ->
                         new IdlePartitions(sources, new SourceProgress(config.applicationId(), logClient)::await))
@@ -87,13 +90,14 @@ final class TaskExecutor {
         upstreamFirst = ordered;
         deferred.tasks(ordered);
         replays.setTasks(ordered);
+        letters.onTasksChanged();
         dispatcher.arrange(registry.connected(ordered), registry::setClock);
     }
 
     /** See {@link TaskEngine#startWorkers}. */
     void startWorkers(int count) {
-        // Other handlers may write dead letters.
-        if (count > 0 && config.handlers().failsAlways() && !config.skips().arePossible()) {
+        // Workers can neither write dead letters nor take them back.
+        if (count > 0 && config.handlers().failsAlways() && !config.skips().arePossible() && !letters.mayWait()) {
             dispatcher.startWorkers(count);
         }
     }
@@ -103,6 +107,9 @@ final class TaskExecutor {
         timeSlice.attach(cacheLimit, source::wakeup);
         dispatcher.attach(source, background);
         replays.attach(background, timeSlice::wakeup);
+        if (registry.takesReplays()) {
+            letters.attach(background);
+        }
     }
 
     /** See {@link TaskEngine#hasNext}. */
@@ -166,6 +173,7 @@ final class TaskExecutor {
                     hasPunctuated = true;
                 }
             }
+            replayLetters();
             hasUncommitted |= dispatcher.advanceClocks() || hasPunctuated || dispatcher.hasUncommittedTimes();
             if (Math.abs(nowMs - sentMs) >= LINGER_MS) {
 
@@ -175,6 +183,21 @@ final class TaskExecutor {
         } catch (OperatorFailure e) {
             throw ProcessingFailure.of(e, topology, ProcessingFailure.IN_PUNCTUATION);
         }
+    }
+
+    private void replayLetters() {
+        letters.poll(nowMs);
+        if (!dispatcher.hasWorkers() && letters.process(nowMs)) {
+            hasUncommitted = true;
+            // The next owner of a task waits for the open transactions with its offsets.
+            renewOffsets();
+            timeSlice.wakeup();
+        }
+    }
+
+    /** Returns true if replayed dead letters wait for an engine without workers. */
+    boolean hasLettersForWorkers() {
+        return letters.hasWork() && dispatcher.hasWorkers();
     }
 
     private void renewOffsetsIfDue() {
@@ -284,8 +307,11 @@ final class TaskExecutor {
         return ProcessingFailure.of(failure, topology, ProcessingFailure.IN_COMMIT);
     }
 
-    Replays replays() {
-        return replays;
+    /** Returns a test for whether all dead letters that have been replayed until now have been processed. */
+    BooleanSupplier checkReplays() {
+        BooleanSupplier ofRetries = replays.check();
+        BooleanSupplier ofSteps = letters.check();
+        return () -> ofRetries.getAsBoolean() && ofSteps.getAsBoolean();
     }
 
     DeferredWork deferred() {
@@ -357,6 +383,7 @@ final class TaskExecutor {
     /** Called when a commit of everything processed so far has begun. */
     void onCommitBegun() {
         registry.metrics().update();
+        letters.onCommitBegun();
         dispatcher.nextOffsets().clear();
         hasUncommitted = false;
     }

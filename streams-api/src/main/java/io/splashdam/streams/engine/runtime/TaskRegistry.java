@@ -28,6 +28,7 @@ import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.time.GroupClock;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
@@ -69,6 +70,7 @@ final class TaskRegistry {
     private final Map<TopicPartition, RecordQueue> queues;
 
     private final DownstreamTimes downstreamTimes = new DownstreamTimes();
+    private final ReplayTopic replayTopic;
 
     TaskRegistry(
             ProcessorTopology topology,
@@ -90,6 +92,7 @@ final class TaskRegistry {
         }
         this.outputs = new PackedOutputs(outputs, hasValues, logClient.isIntercepted());
         this.stores = stores;
+        this.replayTopic = new ReplayTopic(config.applicationId(), logClient);
         this.metrics = new TaskMetricsRecorder(config.metrics());
         long graceMs = topology.storeNames().stream()
                 .mapToLong(store -> topology.storeSerdes(store).graceMs())
@@ -145,6 +148,7 @@ final class TaskRegistry {
                 config.exchange() == ExchangeMode.LOCAL ? localPartitions : null,
                 this::logTopic,
                 topic -> topicIds.computeIfAbsent(topic, logClient::topicId),
+                takesReplays() ? replayTopic::create : null,
                 this::hashedPartitions,
                 store -> topology.changelogTopic(config.applicationId(), store),
                 stores::shared,
@@ -168,6 +172,20 @@ final class TaskRegistry {
             received.inheritTimes();
             task.position().setReceived(subTopology.receivedTopics(), received::reachedOffsets);
         }
+    }
+
+    /** Returns true if the application can write dead letters, and takes them back. Those of Kafka Streams go to their topics. */
+    boolean takesReplays() {
+        boolean hasLetters = config.skips().isSupervised() || !config.handlers().failsAlways();
+        return hasLetters && !Profile.isKafkaStreams() && !stores.isTemporary();
+    }
+
+    /** Creates the reader of the replayed dead letters for these tasks. */
+    ReturnedLetters returnedLetters() {
+        return new ReturnedLetters(
+                replayTopic,
+                this,
+                letter -> letter.task(topology, id -> taskPlan.partitions().getOrDefault(id, 0)));
     }
 
     private int hashedPartitions(String topic) {

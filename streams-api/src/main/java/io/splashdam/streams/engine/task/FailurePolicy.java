@@ -63,6 +63,7 @@ final class FailurePolicy implements OperatorFailureHandler {
     private final Outputs outputs;
     private final Map<String, Outputs.TopicOutput> deadLetterTopics = new HashMap<>();
     private int partitionWithoutKey;
+    private @Nullable LetterWriter letters;
 
     /** Null until a late record has been kept. */
     private @Nullable String lateTopic;
@@ -82,6 +83,15 @@ final class FailurePolicy implements OperatorFailureHandler {
         this.handlers = environment.handlers().forTask();
         this.skips = environment.skips();
         this.outputs = environment.outputs();
+    }
+
+    /** Must be called before the first record. */
+    void setLetterWriter(LetterWriter writer) {
+        letters = writer;
+    }
+
+    private LetterWriter letters() {
+        return Objects.requireNonNull(letters);
     }
 
     /**
@@ -115,7 +125,8 @@ final class FailurePolicy implements OperatorFailureHandler {
             lateTopic = lateTopic != null ? lateTopic : created.get();
             // Behind a repartitioning, only this text names the record in its input topic.
             var cause = new LateRecordException(FailedRecord.of(node, in).toString(), labels.apply(node));
-            DeadLetter.of(lateTopic, describe(node, in), cause).forEach(this::write);
+            DeadLetter.of(lateTopic, describe(node, in), cause)
+                    .forEach(letter -> write(letters().describe(letter, in)));
         }
         return lateTopic;
     }
@@ -377,7 +388,7 @@ final class FailurePolicy implements OperatorFailureHandler {
                     () -> ", " + cause.getClass().getName(),
                     () -> remedyOf(deadLetters));
         }
-        deadLetters.forEach(this::write);
+        deadLetters.forEach(letter -> write(in == null ? letter : letters().complete(letter, node, in)));
     }
 
     private static String remedyOf(List<ProducerRecord<byte[], byte[]>> deadLetters) {
@@ -386,7 +397,8 @@ final class FailurePolicy implements OperatorFailureHandler {
                 : "They are in topic " + deadLetters.get(0).topic() + ". " + Cause.DEAD_LETTER.remedy();
     }
 
-    private void write(ProducerRecord<byte[], byte[]> letter) {
+    /** Writes a dead letter as it is. */
+    void write(ProducerRecord<byte[], byte[]> letter) {
         Outputs.TopicOutput topic = deadLetterTopics.computeIfAbsent(letter.topic(), outputs::topic);
         Integer chosen = letter.partition();
         Long timestamp = letter.timestamp();

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.operator.InputHeader;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -43,6 +44,13 @@ final class RecordFormats {
     private Codec<?> valueCodec(String topic, Serde<?> serde) {
         Codec<?> codec = Codecs.forTopic(serde, topicInLog(topic));
         return topology.isRepartition(topic) ? codec : codec.forInput();
+    }
+
+    /** Returns the writer of the headers that name input records. */
+    static InputHeader inputHeader(ProcessorTopology topology, TaskBuilder.Environment environment) {
+        return new InputHeader(inLog -> topology.repartitions().stream()
+                .anyMatch(each -> topology.logTopic(environment.applicationId(), each.topic())
+                        .equals(inLog)));
     }
 
     /** Returns the name that a topic has on a cluster. That of a repartition topic begins with the application id. */

@@ -82,6 +82,8 @@ final class SinkBuilder {
         operator.setPlannedPartitions(environment.hashedPartitions().applyAsInt(topic));
         if (topology.isInserted(topic)) {
             operator.carryOrigins();
+        } else if (local == null && topology.isRepartition(topic) && environment.takesReplays()) {
+            operator.nameInputs(RecordFormats.inputHeader(topology, environment));
         }
         if (subTopology.sources().get(0).route() instanceof KeyRoute.Sent sent) {
             operator.sendTo(new KeyOwner(sent.hash(), serdes, RequiredSerdes.user(topology, sink.name())));

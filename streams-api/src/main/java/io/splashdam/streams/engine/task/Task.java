@@ -52,6 +52,7 @@ public final class Task implements TimedTask, AutoCloseable {
     private final TaskClock.Receiver receiver = new TimeReceiver();
     private final TaskOrder order;
     private final TaskFill fill;
+    private final LetterReader letters;
     private final boolean isSequenced;
     private final List<TaskInput> inputs;
     private long lastPunctuationMs = TaskProgress.NONE;
@@ -71,7 +72,9 @@ public final class Task implements TimedTask, AutoCloseable {
             TaskMeter meter,
             TaskOrder order,
             TaskFill fill,
+            LetterReader letters,
             Runnable onClosed) {
+        this.letters = letters;
         this.fill = fill;
         this.order = order;
         this.isSequenced = order.plan().isSequenced(id.subtopology());
@@ -233,13 +236,31 @@ public final class Task implements TimedTask, AutoCloseable {
      */
     public boolean advanceWallClock(long nowMs) {
         taskProgress.wallClock(nowMs);
+        beginPunctuation();
+        boolean hasRun = postponedSteps().isEmpty() && punctuations.runByWallClock(nowMs);
+        lastPunctuationMs = hasRun ? nowMs : lastPunctuationMs;
+        return hasRun;
+    }
+
+    private void beginPunctuation() {
         // Further results of the last source record must not get behind the punctuation.
         if (isSequenced && postponedSteps().isEmpty() && !order.plan().readsResults(id.subtopology())) {
             order.sequencer().beginPunctuation();
         }
-        boolean hasRun = postponedSteps().isEmpty() && punctuations.runByWallClock(nowMs);
-        lastPunctuationMs = hasRun ? nowMs : lastPunctuationMs;
-        return hasRun;
+    }
+
+    /**
+     * Processes a replayed dead letter, whose results are ordered like those of a punctuation. Returns false if it has to wait.
+     *
+     * @throws OperatorFailure if the user's code throws an exception
+     */
+    public boolean replay(ReplayedLetter letter) {
+        if (!postponedSteps().isEmpty() || deferring.isSaturated()) {
+            return false;
+        }
+        beginPunctuation();
+        letters.replay(letter);
+        return true;
     }
 
     /** Returns true if event time advances with watermarks in this task. */

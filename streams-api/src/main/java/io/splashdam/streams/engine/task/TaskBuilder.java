@@ -74,6 +74,7 @@ public final class TaskBuilder {
     private final SinkBuilder sinks;
     private final KeyChecks keyChecks;
     private final TaskPosition position;
+    private final LetterReader letters;
     private final List<MergedSink> mergedSinks;
     private final Map<String, MergedUpdates.Source> mergeSources = new HashMap<>();
     private final Map<String, MergedUpdates> merges = new LinkedHashMap<>();
@@ -87,6 +88,8 @@ public final class TaskBuilder {
      *     the log
      * @param logTopic returns the name of a topic in the log for its name in the topology
      * @param topicId returns the id of a topic of the log, or an empty string if it is unknown
+     * @param replayTopicId creates the topic that takes dead letters back, and returns its id, or an empty string if that is not
+     *     allowed. Null if the application takes no letters back
      * @param hashedPartitions returns the number of partitions of a repartition topic; 0 for other topics, and if the
      *     producer has a partitioner of the application
      * @param changelogTopic returns the name of a store's changelog
@@ -108,13 +111,18 @@ public final class TaskBuilder {
             @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
             UnaryOperator<String> topicId,
+            @Nullable Supplier<String> replayTopicId,
             ToIntFunction<String> hashedPartitions,
             Function<String, String> changelogTopic,
             Function<String, @Nullable SharedStore> shared,
             Supplier<File> stateDir,
             long nowMs,
             TaskThread thread,
-            TaskOrder order) {}
+            TaskOrder order) {
+        boolean takesReplays() {
+            return replayTopicId != null;
+        }
+    }
 
     /** Creates a builder for the task that runs a sub-topology for one partition. */
     public TaskBuilder(ProcessorTopology topology, SubTopology subTopology, int partition, Environment environment) {
@@ -134,6 +142,9 @@ public final class TaskBuilder {
         this.keyChecks = new KeyChecks(topology, environment, placement);
         this.formats = new RecordFormats(topology, environment, context);
         this.sinks = new SinkBuilder(topology, subTopology, partition, environment, context, placement);
+        this.letters = new LetterReader(
+                topology, subTopology, partition, environment, context, topic -> sourceLike(topic, topic));
+        policy.setLetterWriter(new LetterWriter(topology, subTopology, partition, environment, letters));
         this.mergedSinks = order.updates(subTopology.id())
                 .filter(any -> environment.isCaching() && !environment.commitsEachRecord())
                 .map(TableUpdates::mergedSinks)
@@ -221,6 +232,7 @@ public final class TaskBuilder {
                 meter,
                 environment.order(),
                 new TaskFill(context, subTopology, stores),
+                letters,
                 onClosed);
         task.setMerges(List.copyOf(merges.values()));
         if (stores != null) {
@@ -361,6 +373,7 @@ public final class TaskBuilder {
                 meter,
                 processors,
                 node -> barrier(stages.of(source.name()), stages.of(node)));
+        input.setTopic(topic);
         if (topology.isInserted(topic)) {
             input.takeOrigins(position::onCarried);
         }

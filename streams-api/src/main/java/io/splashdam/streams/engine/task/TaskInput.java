@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.metrics.Probe;
 import io.splashdam.streams.engine.metrics.TaskMeter;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.InputHeader;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -29,6 +30,7 @@ import io.splashdam.streams.engine.source.LineHeader;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SourceNode;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +58,7 @@ public final class TaskInput {
     private final RecordDecoder decoder;
 
     private final FailurePolicy policy;
+    private final boolean isRepartition;
     private final TaskMeter taskMeter;
     private final OperatorMeter meter;
     private final HotKey hotKey;
@@ -124,12 +127,18 @@ public final class TaskInput {
         this.format = format;
 
         this.policy = policy;
+        this.isRepartition = isRepartition;
         boolean hasSourceRecords = !isRepartition || node.route() instanceof KeyRoute.Received;
         this.decoder = new RecordDecoder(node, format, hasSourceRecords, policy);
         this.inputValues = hasSourceRecords && !decoder.isSender()
                 ? new InputValues(source.name(), taskMeter.absentFields(source.name()))
                 : null;
         this.checksValues = inputValues != null && policy.checksValues();
+    }
+
+    /** Names the topic in the origins of the records. */
+    void setTopic(String topic) {
+        origin.setSource(topic);
     }
 
     /** Gives each record an {@linkplain RecordIds id}. That of a repartitioned record comes from its writer. */
@@ -283,9 +292,12 @@ public final class TaskInput {
             origin.setLine(LineHeader.find(headers));
             raw.reuse(timestampMs, PositionHeader.remove(headers), origin);
         }
+        if (isRepartition) {
+            raw.reuse(timestampMs, InputHeader.take(raw.headers(), origin), origin);
+        }
         if (sourceHeader != null) {
             carried = sourceHeader.take(raw, origin) ? origin.partition() : null;
-            format = formats == null ? format : formats.apply(origin.topic());
+            format = formatOf(origin);
         }
         if (topicId != null) {
             if (areIdsCarried) {
@@ -384,6 +396,22 @@ public final class TaskInput {
             partitionTimeMs = Math.max(partitionTimeMs, row.timestampMs());
             output.forward(row);
         }
+    }
+
+    /** Processes the record of a replayed dead letter. */
+    void processAgain(LetterEntry entry) {
+        origin.readPosition(ByteBuffer.wrap(entry.origin()));
+        format = formatOf(origin);
+        wrap(Field.of(entry.key().bytes(), format.key()), format.key(), raw.key());
+        wrap(Field.of(entry.value().bytes(), format.value()), format.value(), raw.value());
+        raw.reuse(entry.timestampMs(), entry.headers(), origin);
+        readWrapped();
+        process();
+    }
+
+    /** Returns the format of a record of this input. */
+    RecordFormat formatOf(Origin record) {
+        return formats == null ? format : formats.apply(record.topic());
     }
 
     /** Returns the key that the operators would get for a record. It is valid until the next record is read. */

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.task;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.InputHeader;
 import io.splashdam.streams.engine.operator.KeyPrefixPartitioner;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.Origin;
@@ -89,6 +90,7 @@ final class TopicSink implements Operator {
     private long writerInHeader = PositionHeader.NO_WRITER;
     private final ByteSink header = new ByteSink(0);
     private @Nullable WriterHeader writerHeader;
+    private @Nullable InputHeader inputHeader;
     private @Nullable PassedSnapshot passedSnapshot;
     private int knownPartitions;
     private int predictions;
@@ -158,6 +160,11 @@ final class TopicSink implements Operator {
     /** Gives each record a {@link SourceHeader}. */
     void carryOrigins() {
         carriesOrigins = true;
+    }
+
+    /** Names the input record of each record, for the dead letters of later operators. */
+    void nameInputs(InputHeader writer) {
+        inputHeader = writer;
     }
 
     /** Writes values although no operator reads them, so that the dead letters of later operators have them. */
@@ -233,6 +240,8 @@ final class TopicSink implements Operator {
                 SourceHeader.addValue(out, in.origin());
             }
             out.setHeaders(SourceHeader.add(out.headers(), in.origin()));
+        } else if (inputHeader != null) {
+            out.setHeaders(inputHeader.add(out.headers(), in.origin()));
         }
         advancePosition();
         if (!isAccepted(in, out)) {

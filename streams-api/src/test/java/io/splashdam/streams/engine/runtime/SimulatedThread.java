@@ -230,6 +230,7 @@ public final class SimulatedThread {
                 null,
                 topic -> ExchangeMode.TOPIC.topic(topology, id, topic),
                 topic -> "",
+                null,
                 topic -> 0,
                 store -> topology.changelogTopic(id, store),
                 opener::shared,

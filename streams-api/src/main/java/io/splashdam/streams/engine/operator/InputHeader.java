@@ -1,0 +1,119 @@
+package io.splashdam.streams.engine.operator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the position of an input record through repartition topics, for messages and dead letters. Functions never see the
+ * header. Each sink has an instance, which is owned by the task's thread.
+ *
+ * <pre>
+ *   _sdi   offset:8  partition:4  topic
+ * </pre>
+ */
+public final class InputHeader {
+    /** The key is short, because each repartitioned record has it. */
+    private static final String KEY = "_sdi";
+
+    private static final int TOPIC_AT = Long.BYTES + Integer.BYTES;
+
+    private final Predicate<String> isRepartition;
+    private @Nullable TopicPartition lastRead;
+
+    /** The value for the offset 0 of {@link #lastRead}. Null if that is not an input. */
+    private byte @Nullable [] template;
+
+    /** Names a record of an input topic. */
+    public record Position(String topic, int partition, long offset) {
+        @Override
+        public String toString() {
+            return "topic " + topic + ", partition " + partition + ", offset " + offset;
+        }
+    }
+
+    /** @param isRepartition tests the name that a topic has in the log */
+    public InputHeader(Predicate<String> isRepartition) {
+        this.isRepartition = isRepartition;
+    }
+
+    /** Returns the headers with a last one for the input record of an origin, if that is known. */
+    public List<Header> add(List<Header> headers, @Nullable Origin origin) {
+        Header added = origin == null ? null : headerOf(origin);
+        if (added == null) {
+            return headers;
+        }
+        return headers.isEmpty()
+                ? List.of(added)
+                : Stream.concat(headers.stream(), Stream.of(added)).toList();
+    }
+
+    /** Returns the input record of an origin, or null if it is unknown. */
+    public @Nullable Position positionOf(Origin origin) {
+        return read(headerOf(origin));
+    }
+
+    private @Nullable Header headerOf(Origin origin) {
+        TopicPartition read = origin.read();
+        if (origin.inputHeader() != null || read == null) {
+            return origin.inputHeader();
+        }
+        if (!read.equals(lastRead)) {
+            lastRead = read;
+            template = isRepartition.test(read.topic()) ? null : templateOf(read);
+        }
+        return template == null
+                ? null
+                : new RecordHeader(
+                        KEY,
+                        ByteBuffer.wrap(template.clone())
+                                .putLong(origin.readOffset())
+                                .array());
+    }
+
+    private static byte[] templateOf(TopicPartition input) {
+        byte[] topic = input.topic().getBytes(UTF_8);
+        return ByteBuffer.allocate(TOPIC_AT + topic.length)
+                .putLong(0)
+                .putInt(input.partition())
+                .put(topic)
+                .array();
+    }
+
+    /** Moves the header of a repartitioned record to its origin, and returns the other headers. */
+    public static List<Header> take(List<Header> headers, Origin into) {
+        for (int i = headers.size() - 1; i >= 0; i--) {
+            if (KEY.equals(headers.get(i).key())) {
+                into.setInputHeader(headers.get(i));
+                return headers.size() == 1
+                        ? List.of()
+                        : headers.stream()
+                                .filter(header -> !KEY.equals(header.key()))
+                                .toList();
+            }
+        }
+        into.setInputHeader(null);
+        return headers;
+    }
+
+    static @Nullable Header withValue(byte @Nullable [] value) {
+        return value == null ? null : new RecordHeader(KEY, value);
+    }
+
+    static @Nullable Position read(@Nullable Header header) {
+        byte[] value = header == null ? null : header.value();
+        if (value == null || value.length <= TOPIC_AT) {
+            return null;
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(value);
+        String topic = new String(value, TOPIC_AT, value.length - TOPIC_AT, UTF_8);
+        return new Position(topic, bytes.getInt(Long.BYTES), bytes.getLong(0));
+    }
+}
