@@ -17,7 +17,6 @@ import io.splashdam.app.dump.DumpLogCommand;
 import io.splashdam.app.elect.ElectLeadersCommand;
 import io.splashdam.app.groups.GroupsCommand;
 import io.splashdam.app.history.StateChangesCommand;
-import io.splashdam.app.letters.DeadLettersCommand;
 import io.splashdam.app.logdirs.LogDirsCommand;
 import io.splashdam.app.offsets.OffsetsCommand;
 import io.splashdam.app.quotas.QuotasCommand;
@@ -85,7 +84,7 @@ final class CommandTree {
         commands.put("broker", BrokerCommand::new);
         commands.putAll(FileCommands.byName());
         commands.put("reset", ResetCommand::new);
-        commands.put("dead-letters", DeadLettersCommand::new);
+        commands.put("dead-letters", FileCommands::deadLetters);
         commands.put("connect", ConnectCommand::new);
         commands.put("connectors", ConnectorsCommand::new);
         commands.put("cluster", ClusterCommand::new);

@@ -207,7 +207,7 @@ class DeadLettersIT {
     }
 
     @Test
-    void aConsoleWithoutABrokerNamesOneThatHasDeadLetters() {
+    void theConsoleOfAPipelineListsDeadLettersLikeThatOfABroker() {
         String ofBroker = console;
         console = "127.0.0.1:" + FreePorts.next();
         try (Pipeline pipeline = Pipeline.builder("copy")
@@ -220,7 +220,7 @@ class DeadLettersIT {
                 .build(KafkaCluster.at(bootstrap, Map.of()))) {
             pipeline.serve();
 
-            assertThat(letters("--list").err()).contains("a process without a broker", "--console");
+            assertThat(letters("--list").err()).contains("has no open dead letters");
             console = ofBroker;
             assertThat(letters("--list").exitCode()).isZero();
         }

@@ -3,6 +3,7 @@ package io.splashdam.console;
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.ClusterImage;
 import io.splashdam.broker.console.Page;
+import io.splashdam.broker.console.RemoteCluster;
 import io.splashdam.broker.console.Request;
 import io.splashdam.broker.console.Site;
 import io.splashdam.console.connectors.ConnectorCheck;
@@ -23,7 +24,10 @@ import io.splashdam.console.nodes.NodesApi;
 import io.splashdam.console.nodes.ReassignmentApi;
 import io.splashdam.console.overview.OverviewApi;
 import io.splashdam.console.paused.PausedApi;
+import io.splashdam.console.read.BrokerTopics;
+import io.splashdam.console.read.ClientTopics;
 import io.splashdam.console.read.Readers;
+import io.splashdam.console.read.UnavailableException;
 import io.splashdam.console.report.AdminReports;
 import io.splashdam.console.report.Backlogs;
 import io.splashdam.console.report.LocalReport;
@@ -56,6 +60,7 @@ final class Screens implements AutoCloseable {
     private final Routes routes;
     private final Assets assets = new Assets();
     private final List<Runnable> toClose = new ArrayList<>();
+    private volatile boolean hasViewer;
 
     Screens(Site site, @Nullable Broker broker, NodeCalls calls) {
         this.calls = calls;
@@ -74,7 +79,12 @@ final class Screens implements AutoCloseable {
         });
         routes = new Routes(monitor::invalidate);
         Schemas schemas = broker == null ? null : new Schemas(broker);
-        new OverviewApi(monitor, broker != null, () -> schemas != null && schemas.exists()).addTo(routes);
+        new OverviewApi(
+                        monitor,
+                        broker != null,
+                        broker != null || site.cluster() != null,
+                        () -> schemas != null && schemas.exists())
+                .addTo(routes);
         new StreamsApi(monitor, new Stores(site, calls), new StepRecords(site, calls)).addTo(routes);
         monitor.add(new ApplicationCheck(monitor.history()));
         monitor.add(new JoinCheck());
@@ -83,7 +93,20 @@ final class Screens implements AutoCloseable {
         new PausedApi(site).addTo(routes);
         if (broker != null && schemas != null) {
             addScreensOf(broker, schemas);
+        } else if (site.cluster() instanceof RemoteCluster cluster) {
+            addErrorsOf(cluster);
         }
+    }
+
+    private void addErrorsOf(RemoteCluster cluster) {
+        ClientTopics topics = ErrorsApi.topicsOf(cluster);
+        Schemas schemas = new Schemas(cluster.clientSettings());
+        ErrorsApi errors = new ErrorsApi(cluster, topics, monitor, schemas);
+        errors.addTo(routes);
+        new MessagesApi(new Readers(topics), monitor, schemas).addDetailTo(routes);
+        // A console that nobody has opened needs no connection to the cluster.
+        monitor.add(snapshot -> hasViewer ? errors.findings(snapshot) : List.of());
+        toClose.addAll(List.of(errors::close, topics::close));
     }
 
     private void addScreensOf(Broker broker, Schemas schemas) {
@@ -91,7 +114,7 @@ final class Screens implements AutoCloseable {
         groups.addTo(routes);
         monitor.add(new LagCheck(groups::assignedTopics));
         monitor.add(new ExhaustionCheck());
-        Readers readers = new Readers(broker);
+        Readers readers = new Readers(new BrokerTopics(broker));
         new MessagesApi(readers, monitor, schemas).addTo(routes);
         new ProduceApi(broker, readers, schemas).addTo(routes);
         new SchemasApi(schemas).addTo(routes);
@@ -113,11 +136,15 @@ final class Screens implements AutoCloseable {
     Page at(Request request) {
         try {
             User user = gate.admit(request);
+            hasViewer = true;
             return request.isApi()
                     ? user.timed(() -> routes.respond(request, user))
                     : assets.page(request.uri().getRawPath());
         } catch (Refusal refusal) {
             return refusal.toPage(request);
+        } catch (UnavailableException e) {
+            return Refusal.unavailable("The request has failed, because " + e.reason() + ".")
+                    .toPage(request);
         }
     }
 

@@ -142,7 +142,9 @@ class DeadLettersIT {
                     .containsEntry(DeadLetter.TOPIC, "lines")
                     .containsEntry(DeadLetter.PARTITION, "0")
                     .containsEntry(DeadLetter.OFFSET, "1");
-            assertThat(letters.get("#1").get(DeadLetter.TOPIC)).endsWith("-repartition");
+            assertThat(letters.get("#1"))
+                    .containsEntry(DeadLetter.TOPIC, "lines")
+                    .containsEntry(DeadLetter.OFFSET, "0");
         }
     }
 

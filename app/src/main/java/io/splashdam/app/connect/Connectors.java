@@ -6,7 +6,6 @@ import io.splashdam.pipeline.internal.plugin.Secrets;
 import io.splashdam.shell.CommandFailure;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.RestApi;
-import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,7 +24,7 @@ record Connectors(RestApi api) {
     private static final int REBALANCING = 409;
 
     /** While a worker starts, Jetty answers for it. A rebalance ends soon. */
-    private static boolean isTemporary(HttpResponse<String> response) {
+    private static boolean isTemporary(RestApi.Response response) {
         return response.statusCode() == REBALANCING
                 || (response.statusCode() >= NOT_FOUND
                         && (response.body().contains("rebalance is expected")

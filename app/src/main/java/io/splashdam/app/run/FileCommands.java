@@ -2,6 +2,7 @@ package io.splashdam.app.run;
 
 import io.splashdam.pipeline.internal.command.AcceptCommand;
 import io.splashdam.pipeline.internal.command.BenchmarkCommand;
+import io.splashdam.pipeline.internal.command.DeadLettersCommand;
 import io.splashdam.pipeline.internal.command.MoveCommand;
 import io.splashdam.pipeline.internal.command.PlanCommand;
 import io.splashdam.pipeline.internal.command.PrintCommand;
@@ -41,5 +42,10 @@ public final class FileCommands {
     /** Returns the command {@code perf pipeline}. */
     public static Object benchmark(Terminal terminal) {
         return new BenchmarkCommand(terminal, new FileOrigin());
+    }
+
+    /** Returns the command {@code dead-letters}, whose FILE is optional. */
+    public static Object deadLetters(Terminal terminal) {
+        return new DeadLettersCommand(terminal, new FileOrigin());
     }
 }

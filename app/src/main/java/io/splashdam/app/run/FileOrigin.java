@@ -55,6 +55,11 @@ class FileOrigin implements PipelineOrigin {
     }
 
     @Override
+    public boolean isGiven() {
+        return file != null || app != null;
+    }
+
+    @Override
     public Map<String, String> options() {
         Map<String, String> options = new HashMap<>();
         if (app != null) {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * Holds what the dead letters of a group have in common.
  *
  * @param topic their original topic, or empty
- * @param step the {@code retry} that takes them back, or empty if a replay appends them to their topic
+ * @param step the {@code retry} or the application that takes them back, or empty if a replay appends them to their topic
  * @param obstacle why they cannot be replayed, or empty
  */
 record Cause(String exception, String message, String topic, String step, String obstacle) {
@@ -24,7 +24,7 @@ record Cause(String exception, String message, String topic, String step, String
                 plain(failure.pattern()),
                 plain(failure.topic()),
                 failure.step(),
-                failure.obstacle());
+                plain(failure.obstacle()));
     }
 
     /** JSON takes six characters for a control character, so forged headers could make the list too large for all users. */

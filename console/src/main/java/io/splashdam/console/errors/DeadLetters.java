@@ -1,17 +1,16 @@
 package io.splashdam.console.errors;
 
-import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.console.http.Refusal;
 import io.splashdam.console.http.User;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.UnavailableException;
 import io.splashdam.console.snapshot.Snapshot;
-import io.splashdam.console.snapshot.TopicState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -39,10 +38,10 @@ final class DeadLetters {
     private static final long MAX_WAIT_MS = 3_000;
     private static final long CATCH_UP_MS = 600;
 
-    private final Broker broker;
+    private final LetterLog log;
     private final Readers readers;
     private final Ledger ledger;
-    private final Discovery discovery;
+
     private final Interests interests = new Interests();
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Map<UUID, LetterIndex> indexes = new HashMap<>();
@@ -55,11 +54,10 @@ final class DeadLetters {
 
     private volatile String problem = "";
 
-    DeadLetters(Broker broker, Readers readers) {
-        this.broker = broker;
+    DeadLetters(LetterLog log, Readers readers) {
+        this.log = log;
         this.readers = readers;
-        ledger = new Ledger(broker, readers);
-        discovery = new Discovery(readers);
+        ledger = new Ledger(log, readers);
     }
 
     Stream<TopicErrors> summaries() {
@@ -73,39 +71,36 @@ final class DeadLetters {
 
     /** Returns why topics may be missing or out of date, or an empty text. */
     String problem() {
-        return problem.isEmpty() && discovery.pending() > 0
-                ? "The search for dead letter topics is still running."
-                : problem;
+        return problem.isEmpty() && !log.isComplete() ? "The search for dead letter topics is still running." : problem;
     }
 
     /** Reads what has changed. The search for further topics takes about {@code maxMs} at most. */
     void refresh(Snapshot snapshot, long maxMs) {
         lock.lock();
         try {
-            List<TopicState> topics = discovery.update(snapshot, Readers.timer(maxMs));
-            List<TopicState> examined = interests.choose(topics, MAX_TOPICS);
+            List<LetterLog.Found> topics = log.find(snapshot, Readers.timer(maxMs));
+            List<LetterLog.Found> examined = interests.choose(topics, MAX_TOPICS);
             Set<UUID> ids = examined.stream().map(topic -> topic.image().id()).collect(Collectors.toSet());
             Stream.of(indexes, versions, summaries)
-                    .forEach(map -> map.keySet()
-                            .removeIf(id -> !ids.contains(id) || broker.image().topic(id) == null));
+                    .forEach(map -> map.keySet().removeIf(id -> !ids.contains(id) || !log.exists(id)));
             BooleanSupplier hasTime = Readers.timer(CATCH_UP_MS);
             // A topic with expensive records only gets the time that the others leave.
             examined.stream()
                     .sorted(Comparator.comparingLong(
                             topic -> indexOf(topic.image()).spentNs()))
-                    .forEach(topic -> updateIfChanged(topic, snapshot, hasTime));
+                    .forEach(topic -> updateIfChanged(topic, hasTime));
             ledger.forgetUnknownTopics();
             problem = topics.size() > MAX_TOPICS ? "Only " + MAX_TOPICS + " dead letter topics are examined." : "";
         } catch (UnavailableException e) {
-            problem = "The list is out of date, because " + Ledger.TOPIC + " cannot be read: " + e.reason() + ".";
+            problem = "The list is out of date, because " + Objects.requireNonNullElse(log.ledger(), "a topic")
+                    + " cannot be read: " + e.reason() + ".";
         } finally {
             lock.unlock();
         }
     }
 
-    private void updateIfChanged(TopicState topic, Snapshot snapshot, BooleanSupplier hasTime) {
-        List<Long> version = List.of(
-                Discovery.version(topic), Discovery.version(snapshot.topics().get(Ledger.TOPIC)));
+    private void updateIfChanged(LetterLog.Found topic, BooleanSupplier hasTime) {
+        List<Long> version = topic.version();
         if (!version.equals(versions.get(topic.image().id())) && update(topic.image(), hasTime)) {
             versions.put(topic.image().id(), version);
         }
@@ -167,7 +162,7 @@ final class DeadLetters {
 
     private Handled commit(TopicImage topic, Selection selection, Optional<Replay> replay) {
         ledger.create();
-        try (LedgerTransaction transaction = LedgerTransaction.open(broker.client())) {
+        try (LedgerTransaction transaction = log.openTransaction()) {
             // Another node may have handled letters until this transaction began.
             ledger.catchUpTo(transaction.begin());
             LetterIndex index = indexOf(topic);
@@ -177,7 +172,7 @@ final class DeadLetters {
             List<Letter> handled = replay.map(each ->
                             index.letters().stream().filter(each::covers).toList())
                     .orElse(selected);
-            ledger.entries(topic.id(), handled).forEach(entry -> transaction.append(Ledger.TOPIC, 0, entry));
+            ledger.entries(topic.id(), handled).forEach(entry -> transaction.append(ledger.name(), 0, entry));
             transaction.commit();
             // The next list must not wait for a snapshot that shows the change.
             versions.remove(topic.id());

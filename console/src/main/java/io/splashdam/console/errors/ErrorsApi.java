@@ -4,8 +4,7 @@ import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
-import io.splashdam.broker.config.TopicConfig;
-import io.splashdam.broker.log.Durability;
+import io.splashdam.broker.console.RemoteCluster;
 import io.splashdam.broker.observe.EventLine;
 import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.broker.supervision.RepeatLog;
@@ -16,8 +15,10 @@ import io.splashdam.console.http.Routes;
 import io.splashdam.console.http.User;
 import io.splashdam.console.http.Waiting;
 import io.splashdam.console.messages.Content;
+import io.splashdam.console.read.ClientTopics;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.TopicReader;
+import io.splashdam.console.read.Topics;
 import io.splashdam.console.read.UnavailableException;
 import io.splashdam.console.schemas.Schemas;
 import io.splashdam.console.snapshot.ApplicationState;
@@ -44,7 +45,6 @@ public final class ErrorsApi implements Check, AutoCloseable {
     private static final long REQUEST_MS = 200;
     private static final long MAX_WAIT_MS = 1_000;
 
-    private final Broker broker;
     private final Readers readers;
     private final Monitor monitor;
     private final Schemas schemas;
@@ -65,12 +65,26 @@ public final class ErrorsApi implements Check, AutoCloseable {
     /** Describes who is affected by new records in a topic. The user may not see the hidden groups. */
     record Audience(List<String> groups, int hiddenGroups, boolean compacted) {}
 
+    /** Serves the dead letters of all topics of a broker's cluster. */
     public ErrorsApi(Broker broker, Readers readers, Monitor monitor, Schemas schemas) {
-        this.broker = broker;
+        this(new BrokerLetters(broker, readers), readers, monitor, schemas);
+    }
+
+    /** Serves the dead letters of one pipeline. The topics must be those of {@link #topicsOf}. */
+    public ErrorsApi(RemoteCluster cluster, ClientTopics topics, Monitor monitor, Schemas schemas) {
+        this(new PipelineLetters(cluster, topics), new Readers(topics), monitor, schemas);
+    }
+
+    private ErrorsApi(LetterLog letterLog, Readers readers, Monitor monitor, Schemas schemas) {
         this.readers = readers;
         this.monitor = monitor;
         this.schemas = schemas;
-        letters = new DeadLetters(broker, readers);
+        letters = new DeadLetters(letterLog, readers);
+    }
+
+    /** Returns the topics that the dead letters of a pipeline can need. */
+    public static ClientTopics topicsOf(RemoteCluster cluster) {
+        return new ClientTopics(cluster.clientSettings(), topic -> PipelineLetters.isVisible(cluster, topic));
     }
 
     public void addTo(Routes routes) {
@@ -117,8 +131,8 @@ public final class ErrorsApi implements Check, AutoCloseable {
     }
 
     private Audience audience(Call call) {
-        String topic = readers.topic(call.user(), AclOperation.WRITE, call.path("topic"))
-                .name();
+        TopicImage image = readers.topic(call.user(), AclOperation.WRITE, call.path("topic"));
+        String topic = image.name();
         Snapshot snapshot = monitor.snapshot();
         List<String> all = Stream.concat(
                         snapshot.groups().values().stream()
@@ -135,7 +149,9 @@ public final class ErrorsApi implements Check, AutoCloseable {
                 .filter(id -> call.user().allows(Permission.ofGroup(id)))
                 .toList();
         return new Audience(
-                visible, all.size() - visible.size(), broker.client().isCompacted(topic));
+                visible,
+                all.size() - visible.size(),
+                readers.topics().limits(image).isCompacted());
     }
 
     private Handled handle(Call call, boolean isReplay) {
@@ -153,9 +169,7 @@ public final class ErrorsApi implements Check, AutoCloseable {
             Handled handled = letters.handle(
                     topic,
                     selection,
-                    cause -> isReplay
-                            ? Optional.of(replay(user, readers.open(user, topic), cause, selection, event))
-                            : Optional.empty());
+                    cause -> isReplay ? Optional.of(replay(user, topic, cause, selection, event)) : Optional.empty());
             if (handled.count() > 0) {
                 user.audit(event.with("count", handled.count()).with("edited", selection.value() != null));
             }
@@ -169,7 +183,9 @@ public final class ErrorsApi implements Check, AutoCloseable {
         }
     }
 
-    private Replay replay(User user, TopicReader reader, Cause cause, Selection selection, EventLine event) {
+    private Replay replay(User user, TopicImage source, Cause cause, Selection selection, EventLine event) {
+        Topics topics = readers.topics();
+        TopicReader reader = readers.open(user, source);
         if (!cause.obstacle().isEmpty()) {
             throw Refusal.conflict(cause.obstacle());
         }
@@ -179,22 +195,32 @@ public final class ErrorsApi implements Check, AutoCloseable {
         user.require(AclOperation.WRITE, ResourceType.TOPIC, target);
         if (cause.step().isEmpty()) {
             Content.Input.requireFit(selection.value(), schemas, target + "-value");
-            return new TopicReplay(broker, user, reader, durable(user, target), selection);
+            return new TopicReplay(topics, user, reader, durable(user, target), selection);
         }
-        TopicImage changelog = StepReplay.changelogOf(cause.step(), broker, readers);
+        if (cause.step().endsWith(ApplicationReplay.STEP_SUFFIX)) {
+            // The application has created this topic for its first letter, and a reset deletes it.
+            if (topics.find(target) == null) {
+                throw Refusal.conflict(StepReplay.RESET);
+            }
+            if (!cause.topic().isEmpty() && user.allows(Permission.ofTopic(cause.topic()))) {
+                Content.Input.requireFit(selection.value(), schemas, cause.topic() + "-value");
+            }
+            return new ApplicationReplay(topics, user, reader, durable(user, target), selection, source);
+        }
+        TopicImage changelog = StepReplay.changelogOf(cause.step(), readers);
         user.require(AclOperation.READ, ResourceType.TOPIC, target);
-        if (broker.image().topic(target) == null
+        if (topics.find(target) == null
                 && !user.allows(AclOperation.CREATE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
             user.require(AclOperation.CREATE, ResourceType.TOPIC, target);
         }
-        broker.client().createTopicIfAbsent(target, 1, StepReplay.SETTINGS);
-        return new StepReplay(broker, user, reader, durable(user, target), selection, changelog);
+        topics.createIfAbsent(target, StepReplay.SETTINGS);
+        return new StepReplay(topics, user, reader, durable(user, target), selection, changelog);
     }
 
     /** Requires READ, because the comparison with a forged letter would reveal the content of a record. */
     private TopicImage durable(User user, String name) {
         TopicImage target = readers.topic(user, AclOperation.READ, name);
-        if (TopicConfig.ofExisting(broker.config(), target).toLogConfig().durability() == Durability.OS) {
+        if (readers.topics().limits(target).isUnforced()) {
             throw Refusal.conflict("The topic " + target.name()
                     + " has durability=os, so a power failure could lose a record that counts as replayed;"
                     + " set durability=fsync for the replay.");

@@ -8,6 +8,7 @@ import io.splashdam.console.messages.NewRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topic the topic of the record that has failed, or empty
  * @param offset the offset of that record, or -1
- * @param step the {@code retry} that takes the letter back, or empty
- * @param task the partition of the task that has run this step
+ * @param step the {@code retry} or the application that takes the letter back, or empty
+ * @param task the partition of the task that has run this retry
+ * @param refusal why the application cannot take the letter back, or empty
  */
-record Failure(String exception, String message, String topic, int partition, long offset, String step, int task) {
+record Failure(
+        String exception,
+        String message,
+        String topic,
+        int partition,
+        long offset,
+        String step,
+        int task,
+        String refusal) {
     private static final String STREAMS = "__streams.errors.";
     private static final String CONNECT = "__connect.errors.";
     private static final String RETRY = "splashdam.retry.";
@@ -31,6 +41,15 @@ record Failure(String exception, String message, String topic, int partition, lo
     static final String STEP = RETRY + "step";
     private static final Pattern STEP_AND_TASK = Pattern.compile("([\\w.-]+-store)/(\\d{1,9})/.*");
     private static final int MAX_TEXT_BYTES = 300;
+
+    /** Begins the headers with which an application takes a letter back. */
+    static final String REPLAY = "splashdam.replay.";
+
+    static final String TO = REPLAY + "to";
+    private static final String OBSTACLE = REPLAY + "obstacle";
+    private static final Set<String> OF_REPLAYS = Set.of(STEP, TO, OBSTACLE);
+    private static final Pattern APPLICATION =
+            Pattern.compile("([\\w.-]+" + ApplicationReplay.STEP_SUFFIX + ")" + StepReplay.TOPIC_SUFFIX + "/.*");
 
     /** Matches quoted values, and words with a digit such as numbers and ids. The status of an HTTP response stays. */
     private static final Pattern VARIABLE = Pattern.compile(
@@ -46,9 +65,9 @@ record Failure(String exception, String message, String topic, int partition, lo
             byte[] value = header.value();
             if (isErrorHeader(header)) {
                 prefix = header.key().startsWith(STREAMS) ? STREAMS : CONNECT;
-                texts.remove(STEP);
+                texts.keySet().removeAll(OF_REPLAYS);
             }
-            if (isErrorHeader(header) || header.key().equals(STEP)) {
+            if (isErrorHeader(header) || OF_REPLAYS.contains(header.key())) {
                 texts.put(
                         header.key(),
                         value == null ? "" : new String(value, 0, Math.min(value.length, MAX_TEXT_BYTES), UTF_8));
@@ -60,6 +79,7 @@ record Failure(String exception, String message, String topic, int partition, lo
         boolean isStreams = prefix.equals(STREAMS);
         Matcher step = STEP_AND_TASK.matcher(texts.getOrDefault(STEP, ""));
         boolean hasStep = step.matches();
+        Matcher application = APPLICATION.matcher(texts.getOrDefault(TO, ""));
         return new Failure(
                 texts.getOrDefault(prefix + (isStreams ? "exception" : "exception.class.name"), "")
                         .split(":", 2)[0],
@@ -67,8 +87,9 @@ record Failure(String exception, String message, String topic, int partition, lo
                 texts.getOrDefault(prefix + "topic", ""),
                 (int) Math.min(Integer.MAX_VALUE, number(texts.getOrDefault(prefix + "partition", ""))),
                 number(texts.getOrDefault(prefix + "offset", "")),
-                hasStep ? step.group(1) : "",
-                hasStep ? Integer.parseInt(step.group(2)) : -1);
+                hasStep ? step.group(1) : application.matches() ? application.group(1) : "",
+                hasStep ? Integer.parseInt(step.group(2)) : -1,
+                texts.getOrDefault(OBSTACLE, ""));
     }
 
     private static long number(String text) {
@@ -103,6 +124,9 @@ record Failure(String exception, String message, String topic, int partition, lo
     String obstacle() {
         if (!step.isEmpty()) {
             return "";
+        }
+        if (!refusal.isEmpty()) {
+            return refusal;
         }
         if (exception.endsWith(".LateRecordException")) {
             return "The record would be late again, and a recalculation would then count it twice. Recalculate instead.";

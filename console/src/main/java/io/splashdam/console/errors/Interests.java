@@ -4,7 +4,6 @@ import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
 import io.splashdam.broker.limit.Owner;
 import io.splashdam.console.http.User;
-import io.splashdam.console.snapshot.TopicState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,7 +32,7 @@ final class Interests {
         return List.copyOf(users.values());
     }
 
-    List<TopicState> choose(List<TopicState> topics, int max) {
+    List<LetterLog.Found> choose(List<LetterLog.Found> topics, int max) {
         if (topics.size() <= max) {
             return topics;
         }
@@ -41,14 +40,19 @@ final class Interests {
         Map<String, Integer> ranks = new HashMap<>();
         for (User user : users()) {
             int rank = 0;
-            for (TopicState topic : topics) {
-                if (rank < max && user.allows(AclOperation.READ, ResourceType.TOPIC, topic.name())) {
-                    ranks.merge(topic.name(), rank++, Math::min);
+            for (LetterLog.Found topic : topics) {
+                if (rank < max
+                        && user.allows(
+                                AclOperation.READ,
+                                ResourceType.TOPIC,
+                                topic.image().name())) {
+                    ranks.merge(topic.image().name(), rank++, Math::min);
                 }
             }
         }
         return topics.stream()
-                .sorted(Comparator.comparingInt(topic -> ranks.getOrDefault(topic.name(), max)))
+                .sorted(Comparator.comparingInt(
+                        topic -> ranks.getOrDefault(topic.image().name(), max)))
                 .limit(max)
                 .toList();
     }

@@ -2,7 +2,6 @@ package io.splashdam.console.errors;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.console.messages.NewRecord;
@@ -15,9 +14,10 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +29,12 @@ final class Ledger {
     static final String TOPIC = "__console_dead_letters";
 
     private static final int BLOCK_OFFSETS = 4_096;
+    private static final long MARKER_WAIT_MS = 1_000;
+    private static final long MARKER_PAUSE_NS = 10_000_000;
     private static final Map<String, String> SETTINGS =
             Map.of("cleanup.policy", "compact", "durability", "fsync", "segment.bytes", "16777216");
 
-    private final Broker broker;
+    private final LetterLog log;
     private final Readers readers;
     private final Map<String, BitSet> blocks = new HashMap<>();
     private @Nullable UUID ledgerId;
@@ -40,13 +42,18 @@ final class Ledger {
     private long position;
     private boolean hasForgotten;
 
-    Ledger(Broker broker, Readers readers) {
-        this.broker = broker;
+    Ledger(LetterLog log, Readers readers) {
+        this.log = log;
         this.readers = readers;
     }
 
+    /** Returns the name of the topic. A dead letter topic must have been found. */
+    String name() {
+        return Objects.requireNonNull(log.ledger());
+    }
+
     void create() {
-        broker.client().createTopicIfAbsent(TOPIC, 1, SETTINGS);
+        readers.topics().createIfAbsent(name(), SETTINGS);
     }
 
     /** Returns the offset up to which the topic has been read. */
@@ -56,7 +63,7 @@ final class Ledger {
 
     /** Reads the committed changes of all nodes. Fails if the topic has a newer format. */
     void catchUp() {
-        TopicImage topic = broker.image().topic(TOPIC);
+        TopicImage topic = readers.topics().find(name());
         if (topic == null) {
             return;
         }
@@ -79,16 +86,19 @@ final class Ledger {
                 blocks.put(name, BitSet.valueOf(bits));
             }
         });
-        FormatVersion.HANDLED_DEAD_LETTERS.check("topic " + TOPIC, format, UnavailableException::new);
+        FormatVersion.HANDLED_DEAD_LETTERS.check("topic " + name(), format, UnavailableException::new);
     }
 
     /** Forgets the entries of topics that this node does not know. Usually they have been deleted. */
     void forgetUnknownTopics() {
-        if (!blocks.isEmpty()) {
-            Set<String> known = broker.image().topics().stream()
-                    .map(topic -> topic.id().toString())
-                    .collect(Collectors.toSet());
-            hasForgotten |= blocks.keySet().removeIf(key -> !known.contains(key.split("/", 2)[0]));
+        hasForgotten |= blocks.keySet().removeIf(key -> !isOfKnownTopic(key));
+    }
+
+    private boolean isOfKnownTopic(String key) {
+        try {
+            return log.exists(UUID.fromString(key.split("/", 2)[0]));
+        } catch (IllegalArgumentException e) {
+            return false;
         }
     }
 
@@ -101,8 +111,14 @@ final class Ledger {
     /** Fails unless all changes below an offset are known. */
     void catchUpTo(long end) {
         catchUp();
+        // Apache Kafka confirms a commit before it has written the markers.
+        for (BooleanSupplier hasTime = Readers.timer(MARKER_WAIT_MS);
+                position < end && hasTime.getAsBoolean();
+                catchUp()) {
+            LockSupport.parkNanos(MARKER_PAUSE_NS);
+        }
         if (position < end) {
-            throw new UnavailableException("an earlier transaction in " + TOPIC + " has not ended");
+            throw new UnavailableException("an earlier transaction in " + name() + " has not ended");
         }
     }
 
@@ -121,7 +137,7 @@ final class Ledger {
         }
         return changed.entrySet().stream()
                 .map(block -> new NewRecord(
-                        broker.clock().millis(),
+                        readers.topics().nowMs(),
                         block.getKey().getBytes(UTF_8),
                         block.getValue().toByteArray(),
                         List.of()))

@@ -22,7 +22,12 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 interface LedgerTransaction extends AutoCloseable {
     static LedgerTransaction open(LocalClient client) {
-        return client.cluster().isCluster() ? new InCluster(client) : new OnSingleNode(client);
+        if (!client.cluster().isCluster()) {
+            return new OnSingleNode(client);
+        }
+        Map<String, Object> connection = new HashMap<>(client.clientSettings());
+        connection.put("bootstrap.servers", client.bootstrapServers());
+        return new InCluster(connection, Ledger.TOPIC);
     }
 
     /** Returns the offset of the ledger below which all earlier transactions are. */
@@ -67,18 +72,20 @@ interface LedgerTransaction extends AutoCloseable {
         }
     }
 
-    /** Uses Kafka's producer with the credentials of this node. */
+    /** Uses Kafka's producer. Its transactional id is the name of the ledger. */
     final class InCluster implements LedgerTransaction {
         private static final int TIMEOUT_MS = 10_000;
         private static final int MAX_REQUEST_BYTES = 32 << 20;
 
         private final KafkaProducer<byte[], byte[]> producer;
 
-        InCluster(LocalClient client) {
-            Map<String, Object> settings = new HashMap<>(client.clientSettings());
-            settings.put("bootstrap.servers", client.bootstrapServers());
+        private final String ledger;
+
+        InCluster(Map<String, Object> connection, String ledger) {
+            this.ledger = ledger;
+            Map<String, Object> settings = new HashMap<>(connection);
             settings.put("client.id", "splashdam-console");
-            settings.put("transactional.id", Ledger.TOPIC);
+            settings.put("transactional.id", ledger);
             settings.put("enable.metrics.push", false);
             settings.put("max.request.size", MAX_REQUEST_BYTES);
             settings.put("request.timeout.ms", TIMEOUT_MS / 2);
@@ -93,7 +100,7 @@ interface LedgerTransaction extends AutoCloseable {
             producer.initTransactions();
             producer.beginTransaction();
             try {
-                return producer.send(new ProducerRecord<>(Ledger.TOPIC, 0, "begin".getBytes(UTF_8), null))
+                return producer.send(new ProducerRecord<>(ledger, 0, "begin".getBytes(UTF_8), null))
                         .get()
                         .offset();
             } catch (ExecutionException e) {

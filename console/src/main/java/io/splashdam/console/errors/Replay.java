@@ -1,6 +1,5 @@
 package io.splashdam.console.errors;
 
-import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.quota.QuotaType;
 import io.splashdam.console.http.User;
@@ -8,6 +7,7 @@ import io.splashdam.console.messages.Content;
 import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.TopicReader;
+import io.splashdam.console.read.Topics;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +22,10 @@ abstract class Replay {
     private static final long MAX_BYTES = 1 << 20;
     private static final long MAX_MS = 1_000;
 
-    final Broker broker;
+    final Topics topics;
     final TopicImage target;
     final Selection selection;
+    private final Topics.Limits limits;
     private final User user;
     private final TopicReader letters;
     private final Set<Letter.Origin> written = new HashSet<>();
@@ -33,8 +34,9 @@ abstract class Replay {
     private long bytes;
     private @Nullable Position next;
 
-    Replay(Broker broker, User user, TopicReader letters, TopicImage target, Selection selection) {
-        this.broker = broker;
+    Replay(Topics topics, User user, TopicReader letters, TopicImage target, Selection selection) {
+        this.topics = topics;
+        this.limits = topics.limits(target);
         this.user = user;
         this.letters = letters;
         this.target = target;
@@ -80,7 +82,7 @@ abstract class Replay {
                 letter.position().offset(),
                 (record, outcome) -> NewRecord.copyOf(record));
         NewRecord record = dead == null ? refuse("The dead letter has been deleted.") : prepare(letter, dead);
-        String obstacle = record == null ? null : record.obstacle(broker.client(), target, partition(letter));
+        String obstacle = record == null ? null : record.obstacle(limits, target, partition(letter));
         return obstacle == null ? record : refuse(obstacle);
     }
 

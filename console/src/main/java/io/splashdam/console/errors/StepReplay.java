@@ -2,7 +2,6 @@ package io.splashdam.console.errors;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.broker.record.RecordHeader;
@@ -11,6 +10,7 @@ import io.splashdam.console.http.User;
 import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.Readers;
 import io.splashdam.console.read.TopicReader;
+import io.splashdam.console.read.Topics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,29 +41,32 @@ final class StepReplay extends Replay {
             "message.timestamp.type",
             "CreateTime");
 
+    static final String RESET =
+            "The application has been reset since, so it has probably processed the record again. Dismiss the letter.";
+
     private static final String KEY = "splashdam.retry.key";
     private static final String ID = "splashdam.retry.id";
 
     private final TopicImage changelog;
 
     StepReplay(
-            Broker broker,
+            Topics topics,
             User user,
             TopicReader letters,
             TopicImage target,
             Selection selection,
             TopicImage changelog) {
-        super(broker, user, letters, target, selection);
+        super(topics, user, letters, target, selection);
         this.changelog = changelog;
     }
 
     /** Returns the changelog of a step, or refuses the replay if its application has given the step up. */
-    static TopicImage changelogOf(String step, Broker broker, Readers readers) {
-        TopicImage changelog = broker.image().topic(step + "-changelog");
+    static TopicImage changelogOf(String step, Readers readers) {
+        TopicImage changelog = readers.topics().find(step + "-changelog");
         boolean isGivenUp = false;
         // Both the id of the application and the name of the store may contain hyphens.
         for (int at = step.indexOf('-'); at >= 0; at = step.indexOf('-', at + 1)) {
-            TopicImage definitions = broker.image().topic(step.substring(0, at) + "-store-definitions");
+            TopicImage definitions = readers.topics().find(step.substring(0, at) + "-store-definitions");
             if (definitions != null) {
                 TopicReader reader = readers.open(definitions);
                 FormatVersion.APPLICATION.check(
@@ -108,8 +111,7 @@ final class StepReplay extends Replay {
                 || dead.headers().stream()
                         .noneMatch(
                                 header -> header.key().equals(Failure.STEP) && Arrays.equals(header.value(), step))) {
-            return refuse(
-                    "The application has been reset since, so it has probably processed the record again. Dismiss the letter.");
+            return refuse(RESET);
         }
         byte[] value = value(dead);
         List<RecordHeader> headers = new ArrayList<>();

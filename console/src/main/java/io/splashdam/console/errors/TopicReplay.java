@@ -1,6 +1,5 @@
 package io.splashdam.console.errors;
 
-import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.migration.RenamedHeaders;
 import io.splashdam.broker.quota.QuotaType;
@@ -11,6 +10,7 @@ import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.BlockRows;
 import io.splashdam.console.read.Outcome;
 import io.splashdam.console.read.TopicReader;
+import io.splashdam.console.read.Topics;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +27,10 @@ final class TopicReplay extends Replay {
     private record Original(
             NewRecord record, Outcome outcome, @Nullable List<RowBlock.Row> rows) {}
 
-    TopicReplay(Broker broker, User user, TopicReader letters, TopicImage target, Selection selection) {
-        super(broker, user, letters, target, selection);
+    TopicReplay(Topics topics, User user, TopicReader letters, TopicImage target, Selection selection) {
+        super(topics, user, letters, target, selection);
         // The pauses of the other reader cover the work of both.
-        this.originals = new TopicReader(broker, target, read -> user.charge(QuotaType.FETCH, read));
+        this.originals = topics.open(target, read -> user.charge(QuotaType.FETCH, read));
     }
 
     @Override
@@ -63,7 +63,7 @@ final class TopicReplay extends Replay {
         }
         // With the timestamp of a deleted record, retention could delete the new one before it is read.
         return new NewRecord(
-                original == null || original.timestampMs() < 0 ? broker.clock().millis() : original.timestampMs(),
+                original == null || original.timestampMs() < 0 ? topics.nowMs() : original.timestampMs(),
                 dead.key(),
                 value(dead),
                 original == null ? Failure.withoutOwn(dead.headers()) : original.headers());

@@ -47,6 +47,11 @@ public final class MessagesApi {
 
     public void addTo(Routes routes) {
         routes.query("topics/{topic}/search", this::search);
+        addDetailTo(routes);
+    }
+
+    /** Adds only the route for a single message. */
+    public void addDetailTo(Routes routes) {
         routes.get("topics/{topic}/message", this::detail);
     }
 

@@ -1,11 +1,11 @@
 package io.splashdam.console.messages;
 
 import io.splashdam.broker.cluster.TopicImage;
-import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordHeader;
 import io.splashdam.broker.record.RecordView;
+import io.splashdam.console.read.Topics;
 import io.splashdam.console.read.UnavailableException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -34,17 +34,17 @@ public record NewRecord(long timestampMs, byte @Nullable [] key, byte @Nullable 
     }
 
     /** Returns a sentence that says why this record must not be written to a partition, or null if it may be. */
-    public @Nullable String obstacle(LocalClient client, TopicImage topic, int partition) {
+    public @Nullable String obstacle(Topics.Limits limits, TopicImage topic, int partition) {
         if (topic.name().startsWith("__")) {
             return "The console does not write to the internal topic " + topic.name() + ".";
         }
         if (partition < 0 || partition >= topic.partitions()) {
             return "The topic " + topic.name() + " has no partition " + partition + ".";
         }
-        if (key == null && client.isCompacted(topic.name())) {
+        if (key == null && limits.isCompacted()) {
             return "The topic " + topic.name() + " is compacted, so a message requires a key.";
         }
-        int maxBytes = client.maxMessageBytes(topic.name());
+        int maxBytes = limits.maxMessageBytes();
         return toBatch().remaining() > maxBytes
                 ? "The message exceeds max.message.bytes=" + maxBytes + " of " + topic.name() + "."
                 : null;

@@ -108,7 +108,7 @@ public final class ProduceApi {
 
     private Written write(User user, TopicImage topic, @Nullable Integer chosen, NewRecord record, EventLine event) {
         int partition = chosen != null ? chosen : partitionOf(record.key(), topic.partitions());
-        String obstacle = record.obstacle(broker.client(), topic, partition);
+        String obstacle = record.obstacle(readers.topics().limits(topic), topic, partition);
         if (obstacle != null) {
             throw Refusal.badRequest(obstacle);
         }

@@ -36,6 +36,7 @@ public final class OverviewApi {
 
     private final Monitor monitor;
     private final boolean hasBroker;
+    private final boolean hasErrors;
     private final BooleanSupplier hasSchemas;
     private final Layouts layouts = new Layouts(Flow.BOX_WIDTH, Flow.BOX_HEIGHT);
 
@@ -44,6 +45,7 @@ public final class OverviewApi {
             String cluster,
             int node,
             boolean hasBroker,
+            boolean hasErrors,
             boolean hasSchemas,
             @Nullable String user,
             boolean isReadOnly,
@@ -64,7 +66,8 @@ public final class OverviewApi {
 
     private record Lag(Subject subject, Function<History, History.Points> points, long lagMs) {}
 
-    public OverviewApi(Monitor monitor, boolean hasBroker, BooleanSupplier hasSchemas) {
+    public OverviewApi(Monitor monitor, boolean hasBroker, boolean hasErrors, BooleanSupplier hasSchemas) {
+        this.hasErrors = hasErrors;
         this.monitor = monitor;
         this.hasBroker = hasBroker;
         this.hasSchemas = hasSchemas;
@@ -96,6 +99,7 @@ public final class OverviewApi {
                 snapshot.image().clusterId(),
                 snapshot.image().nodeId(),
                 hasBroker,
+                hasErrors,
                 hasSchemas.getAsBoolean(),
                 user.isAnonymous() ? null : user.caller().user(),
                 user.isReadOnly(),

@@ -56,7 +56,7 @@ public final class BlockRows {
         return cursor.record();
     }
 
-    private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {
+    static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {
         return bytes == null ? null : ByteBuffer.wrap(bytes);
     }
 }

@@ -1,6 +1,5 @@
 package io.splashdam.console.read;
 
-import io.splashdam.broker.Broker;
 import io.splashdam.broker.cluster.TopicImage;
 import io.splashdam.broker.cluster.security.AclOperation;
 import io.splashdam.broker.cluster.security.ResourceType;
@@ -31,14 +30,18 @@ public final class Readers {
     /** Longer work has mostly waited for the disk or the network. */
     private static final long MAX_REST_NS = 50_000_000;
 
-    private final Broker broker;
+    private final Topics topics;
 
     /** The users who are reading. Changed with the lock of this object. */
     private final Set<Owner> active = ConcurrentHashMap.newKeySet();
 
     /** Creates the limits of a node. */
-    public Readers(Broker broker) {
-        this.broker = broker;
+    public Readers(Topics topics) {
+        this.topics = topics;
+    }
+
+    public Topics topics() {
+        return topics;
     }
 
     /** Returns a condition that is true for the given time. */
@@ -50,7 +53,7 @@ public final class Readers {
     /** Returns a topic on which the user may perform an operation. Other users do not learn whether it exists. */
     public TopicImage topic(User user, AclOperation operation, String name) {
         user.require(operation, ResourceType.TOPIC, name);
-        TopicImage topic = broker.image().topic(name);
+        TopicImage topic = topics.find(name);
         if (topic == null) {
             throw Refusal.notFound("The topic " + name + " does not exist.");
         }
@@ -111,12 +114,12 @@ public final class Readers {
 
     /** Returns a reader for the console's own work, whose caller limits its concurrency. */
     public TopicReader open(TopicImage topic) {
-        return new TopicReader(broker, topic, new Rest());
+        return topics.open(topic, new Rest());
     }
 
     /** Returns a reader whose batches count for the quota of a user. Must be used {@link #inTurn}. */
     public TopicReader open(User user, TopicImage topic) {
-        return new TopicReader(broker, topic, new Rest().andThen(bytes -> user.charge(QuotaType.FETCH, bytes)));
+        return topics.open(topic, new Rest().andThen(bytes -> user.charge(QuotaType.FETCH, bytes)));
     }
 
     /** Pauses a reader, so that all requests together use at most half a core. */

@@ -9,6 +9,7 @@ import io.splashdam.console.http.Refusal;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.schemas.client.SchemaReader;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.ServiceLoader;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects to the registry with all permissions. The lock guards the first use, and is not held during requests. */
 public final class Schemas implements AutoCloseable {
-    private final Broker broker;
+    private final @Nullable Broker broker;
     private final Map<String, String> given;
     private @Nullable SchemaReader reader;
     private SchemaRegistryFactory.@Nullable Server replica;
@@ -27,10 +28,22 @@ public final class Schemas implements AutoCloseable {
         given = broker.config().consoleRegistry();
     }
 
+    /** Uses the registry that the settings of a pipeline name, if any. */
+    public Schemas(Map<String, Object> clientSettings) {
+        broker = null;
+        given = new HashMap<>();
+        if (clientSettings.containsKey("schema.registry.url")) {
+            clientSettings.forEach((key, value) -> given.put(key, value.toString()));
+        }
+    }
+
     /** Returns true if there is a registry, which may be away. */
     public boolean exists() {
-        return !given.isEmpty()
-                || broker.schemaRegistry() != null
+        return !given.isEmpty() || (broker != null && hasRegistry(broker));
+    }
+
+    private static boolean hasRegistry(Broker broker) {
+        return broker.schemaRegistry() != null
                 || (broker.image().isCluster() && broker.image().topic(ClusterImage.SCHEMAS_TOPIC) != null);
     }
 
@@ -50,7 +63,7 @@ public final class Schemas implements AutoCloseable {
         }
         try {
             if (reader == null) {
-                reader = SchemaReader.withoutRetries(given.isEmpty() ? ofCluster() : given);
+                reader = SchemaReader.withoutRetries(given.isEmpty() && broker != null ? ofCluster(broker) : given);
             }
             return reader;
         } catch (NoClassDefFoundError | NoSuchElementException | IOException e) {
@@ -62,7 +75,7 @@ public final class Schemas implements AutoCloseable {
      * Any node can replay the schemas (docs/internals/design/schemas.md), so one without a registry opens one on a
      * loopback port.
      */
-    private Map<String, String> ofCluster() throws IOException {
+    private Map<String, String> ofCluster(Broker broker) throws IOException {
         SchemaRegistryFactory.Server server = broker.schemaRegistry();
         if (server == null) {
             var factory = ServiceLoader.load(SchemaRegistryFactory.class).findFirst();

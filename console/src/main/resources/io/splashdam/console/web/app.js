@@ -15,7 +15,8 @@ function App() {
   const [{ Open }, setDialog] = useState({})
   const { data: status = {} } = usePoll('status', {}, 6000)
   const name = SCREENS.includes(segments[0]) ? segments[0] : 'overview'
-  const shown = status.hasBroker === false ? WITHOUT_BROKER : SCREENS.filter(each => each !== 'schemas' || status.hasSchemas)
+  const shown = status.hasBroker === false ? [...WITHOUT_BROKER, ...status.hasErrors ? ['errors'] : []]
+    : SCREENS.filter(each => each !== 'schemas' || status.hasSchemas)
   const theme = localStorage.getItem('theme')
   const isDark = theme ? theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches
   const choose = (key, value) => {

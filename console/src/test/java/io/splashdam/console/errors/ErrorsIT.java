@@ -14,6 +14,7 @@ import io.splashdam.broker.process.FreePorts;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
 import io.splashdam.console.messages.Records;
+import io.splashdam.console.read.BrokerTopics;
 import io.splashdam.console.read.Readers;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
@@ -23,6 +24,7 @@ import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Held;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Named;
+import io.splashdam.streams.kstream.Repartitioned;
 import io.splashdam.streams.kstream.Retry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -147,11 +149,11 @@ class ErrorsIT {
                 browser.click("Edit and replay…").see("checkout", "dialog").run("await page.fill('textarea', '3')");
                 browser.click("Replay").see("2 open dead letters");
                 browser.click("Replay…").run("await page.dblclick('dialog .main')");
-                browser.see("Replayed 2 dead letters to orders").see("no open dead letters");
+                browser.see("Replayed 2 dead letters to checkout").see("no open dead letters");
             }
             awaitRecords("paid", 3);
         }
-        assertThat(Records.read(node, "orders", 1)).hasSize(6);
+        assertThat(Records.read(node, "orders", 1)).hasSize(3);
         assertThat(all("paid")).containsExactly("k=3[trace, _sd]", "k=1[trace, _sd]", "k=2[trace, _sd]");
     }
 
@@ -266,14 +268,68 @@ class ErrorsIT {
     }
 
     @Test
-    void aRecordThatWasRepartitionedInMemoryIsNotReplayed() {
+    void anUpdateOfATableIsNotReplayed() {
         failAfter(orders -> orders.selectKey((key, value) -> value)
                 .groupByKey()
                 .reduce((a, b) -> b)
                 .toStream()
                 .mapValues(ErrorsIT::parse));
 
-        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("repartitioning");
+        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("update of a table");
+    }
+
+    @Test
+    void onlyTheFailedResultOfAFlatMapIsReplayed() throws InterruptedException {
+        var divisor = new AtomicInteger();
+        Records.append(node, "orders", 1, "k", "1 2 3");
+        try (KafkaStreams application = start(orders -> orders.flatMapValues(value -> List.of(value.split(" ")))
+                .mapValues(value -> value.equals("2") ? "" + 2 / divisor.get() : value))) {
+            Map<String, Object> selection = select(api, 1);
+            divisor.set(1);
+            api.post(REPLAY, selection).json();
+            assertThat(application.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        }
+        assertThat(values("paid")).containsExactly("1", "3", "2");
+    }
+
+    @Test
+    void aLetterReturnsToItsTopicIfItsStepCanNoLongerBeFound() throws InterruptedException {
+        Function<KStream<String, String>, KStream<String, String>> split =
+                orders -> orders.flatMapValues(value -> List.of(value, "1"));
+        failAfter(split.andThen(parts -> parts.mapValues(ErrorsIT::parse)));
+        api.post(REPLAY, select(api, 1)).json();
+
+        catchUp(split.andThen(parts -> parts.filter((key, value) -> true).mapValues(value -> value)));
+        assertThat(values("paid")).containsExactly("1");
+        await().untilAsserted(() -> assertThat(api.get("errors").body()).contains("have changed"));
+
+        api.post(REPLAY, select(api, 1)).json();
+        catchUp(split.andThen(parts -> parts.mapValues(value -> value)));
+        assertThat(values("paid")).containsExactly("1", "v");
+    }
+
+    @Test
+    void aRecordWithoutAnyEffectAlsoPassesAStepThatTheCorrectionHasAdded() throws InterruptedException {
+        failAfter(orders -> orders.repartition(Repartitioned.as("moved")).mapValues(ErrorsIT::parse));
+        api.post(REPLAY, select(api, 1)).json();
+
+        catchUp(orders -> orders.repartition(Repartitioned.as("moved"))
+                .mapValues(value -> value.replace("v", "5"))
+                .mapValues(ErrorsIT::parse));
+
+        assertThat(values("paid")).containsExactly("5");
+    }
+
+    private void catchUp(Function<KStream<String, String>, KStream<String, String>> steps) throws InterruptedException {
+        try (KafkaStreams application = start(steps)) {
+            assertThat(application.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+        }
+    }
+
+    private List<String> values(String topic) {
+        return all(topic).stream()
+                .map(record -> record.replaceAll("^k=|\\[.*", ""))
+                .toList();
     }
 
     @Test
@@ -451,7 +507,8 @@ class ErrorsIT {
         api.post("errors/dead/dismiss", select(api, 1)).json();
         UUID dead = Broker.of(node).image().topic("dead").id();
         var letter = new Position(0, 0);
-        var ledger = new Ledger(Broker.of(node), new Readers(Broker.of(node)));
+        var readers = new Readers(new BrokerTopics(Broker.of(node)));
+        var ledger = new Ledger(new BrokerLetters(Broker.of(node), readers), readers);
         ledger.catchUp();
         ledger.forgetUnknownTopics();
         assertThat(ledger.isHandled(dead, letter)).isTrue();

@@ -14,7 +14,7 @@ import io.splashdam.console.filter.Filter;
 import io.splashdam.console.filter.Format;
 import io.splashdam.console.messages.Records;
 import io.splashdam.console.read.Gap;
-import io.splashdam.console.read.TopicReader;
+import io.splashdam.console.read.BrokerTopics;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -59,7 +59,7 @@ class SearchTest {
 
     private Search slice(Query query) {
         TopicImage topic = Broker.of(node).image().topic("t");
-        return new Search(topic, new TopicReader(Broker.of(node), topic, bytes -> {}), query);
+        return new Search(topic, new BrokerTopics(Broker.of(node)).open(topic, bytes -> {}), query);
     }
 
     /** Runs slices of a single window, which is the worst case for the cursor. */

@@ -4,6 +4,7 @@ import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.config.ConsoleConfig;
 import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.console.ConsolePort;
+import io.splashdam.broker.console.RemoteCluster;
 import io.splashdam.broker.console.Site;
 import io.splashdam.broker.console.WebConsole;
 import io.splashdam.streams.KafkaStreams;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the web console of a process without a broker. It requires the same logins as {@link StateServer}, but other
@@ -33,6 +35,7 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
      * Opens the port.
      *
      * @param tokens see {@link Site#requireTokens}
+     * @param cluster null if the console shows no dead letters
      * @throws StartFailure if logins cannot be checked
      * @throws UncheckedIOException if the address cannot be bound
      */
@@ -41,12 +44,13 @@ public record ApplicationConsole(Site site, ConsoleFactory.Server server, String
             LogClient log,
             ConsoleConfig console,
             List<KafkaStreams> apps,
-            Map<String, String> tokens) {
+            Map<String, String> tokens,
+            @Nullable RemoteCluster cluster) {
         var settings = new AppSettings(config);
         HttpUsers users = AppQueries.readers(settings, log);
         Site site = Site.withoutBroker(
                         StateServer.guard(settings), users, "READ on the group " + config.applicationId())
-                .asConsole();
+                .asConsole(cluster);
         site.requireTokens(tokens);
         apps.forEach(app -> site.addApplication(new ShownApplication(app.unwrap(Lifecycle.class))));
         Supplier<SSLEngine> tls = StateServer.requiredTls(users, ConsolePort.address(console));

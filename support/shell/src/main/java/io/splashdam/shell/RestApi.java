@@ -37,7 +37,7 @@ public final class RestApi {
     private final URI base;
     private final Map<String, Object> client;
     private final Duration timeout;
-    private final HttpSender http;
+    private final Transport transport;
     private @Nullable String authorization;
     private @Nullable String token;
     private String remedyOfToken = "";
@@ -54,8 +54,16 @@ public final class RestApi {
             String name,
             String option,
             String start,
-            Predicate<HttpResponse<String>> isTemporary,
+            Predicate<Response> isTemporary,
             Function<JsonNode, String> message) {}
+
+    /** Holds the status and the body of a response. */
+    public record Response(int statusCode, String body) {}
+
+    /** Sends one request, whose body is JSON or null. */
+    public interface Transport {
+        Response send(String method, String path, @Nullable String body);
+    }
 
     /** @param client the settings of a Kafka client, whose login and certificates are used */
     public RestApi(Server server, String address, Map<String, Object> client, int timeoutMs) {
@@ -70,11 +78,24 @@ public final class RestApi {
         if (isTls()) {
             try (var tls = new DefaultSslEngineFactory()) {
                 tls.configure(new AdminClientConfig(client).values());
-                this.http = new HttpSender(tls.sslContext());
+                this.transport = over(new HttpSender(tls.sslContext()));
             }
         } else {
-            this.http = new HttpSender(null);
+            this.transport = over(new HttpSender(null));
         }
+    }
+
+    /** Creates a client for a server in this process. */
+    RestApi(Server server, Transport transport, int timeoutMs) {
+        this.server = server;
+        this.base = URI.create(server.name);
+        this.client = Map.of();
+        this.timeout = Duration.ofMillis(timeoutMs);
+        this.transport = transport;
+    }
+
+    private Transport over(HttpSender http) {
+        return (method, path, body) -> once(http, method, path, body);
     }
 
     /** Declares that the server may require a token instead of a login. {@code given} is null if the user has named none. */
@@ -98,7 +119,7 @@ public final class RestApi {
 
     /** Returns a missing node if the resource does not exist. */
     public JsonNode find(String path) {
-        HttpResponse<String> response = request("GET", path, null);
+        Response response = request("GET", path, null);
         return response.statusCode() == NOT_FOUND ? MissingNode.getInstance() : result(response);
     }
 
@@ -117,19 +138,18 @@ public final class RestApi {
         return result;
     }
 
-    private HttpResponse<String> request(String method, String path, @Nullable Object body) {
-        return repeat(() -> once(method, path, body), server.isTemporary.negate());
+    private Response request(String method, String path, @Nullable Object body) {
+        return repeat(
+                () -> transport.send(method, path, body == null ? null : Json.line(body)), server.isTemporary.negate());
     }
 
-    private HttpResponse<String> once(String method, String path, @Nullable Object body) {
+    private Response once(HttpSender http, String method, String path, @Nullable String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path))
                 .header("Content-Type", "application/json")
                 .header("X-Requested-By", "splashdam")
                 .method(
                         method,
-                        body == null
-                                ? HttpRequest.BodyPublishers.noBody()
-                                : HttpRequest.BodyPublishers.ofString(Json.line(body)));
+                        body == null ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(body));
         Optional.ofNullable(authorization).ifPresent(value -> request.header("Authorization", value));
         try {
             HttpResponse<String> response = http.send(request, timeout, HttpResponse.BodyHandlers.ofString());
@@ -139,9 +159,9 @@ public final class RestApi {
                             || isTls()
                             || InetAddress.getByName(base.getHost()).isLoopbackAddress())) {
                 authorization = token == null ? login() : "Bearer " + token;
-                return once(method, path, body);
+                return once(http, method, path, body);
             }
-            return response;
+            return new Response(response.statusCode(), response.body());
         } catch (ConnectException e) {
             throw new CommandFailure(
                     ExitCode.UNREACHABLE,
@@ -177,7 +197,7 @@ public final class RestApi {
                                 .getBytes(StandardCharsets.UTF_8));
     }
 
-    private JsonNode result(HttpResponse<String> response) {
+    private JsonNode result(Response response) {
         int status = response.statusCode();
         JsonNode body;
         try {

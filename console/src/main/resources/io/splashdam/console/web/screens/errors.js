@@ -1,5 +1,5 @@
 // The dead letters of all topics, or of one, grouped by their errors.
-import { html, useState } from '../lib/ui.js'
+import { html, useSession, useState } from '../lib/ui.js'
 import { usePoll } from '../lib/api.js'
 import { href, hrefWith, path, setParams } from '../lib/route.js'
 import { count, number, second } from '../lib/format.js'
@@ -10,7 +10,12 @@ import { Confirmation, Result } from './replay.js'
 const MAX_GROUPS_IN_OVERVIEW = 10
 
 const nameOf = ({ exception }) => exception.split('.').at(-1)
-const topicLink = (topic, position, text = topic) => html`<a href=${href(path`topics/${topic}`, position)}>${text}</a>`
+const topicLink = (topic, position, text = topic) => html`<${TopicLink} topic=${topic} position=${position} text=${text}/>`
+
+// A process without a broker has no screen for topics.
+function TopicLink({ topic, position, text }) {
+  return useSession().hasBroker === false ? text : html`<a href=${href(path`topics/${topic}`, position)}>${text}</a>`
+}
 
 export default function Errors({ path: [only], params }) {
   const poll = usePoll('errors')
@@ -93,7 +98,7 @@ function Letter({ topic, cause, message, onAction }) {
   const header = name => message.headers
     .findLast(each => each.name.match(`^__(streams|connect)\\.errors\\.(exception\\.)?${name}$`))?.value?.text
   const at = (name, { partition, offset }) => topicLink(name, { partition, offset }, `${name}-${partition}, offset ${offset}`)
-  const origin = cause.obstacle || header('offset') === '-1' ? header('place') : at(cause.topic, { partition: header('partition'), offset: header('offset') })
+  const origin = !cause.topic || !(Number(header('offset')) >= 0) ? header('place') : at(cause.topic, { partition: header('partition'), offset: header('offset') })
   // The place of a sink's letter begins with the offset, which has its own link.
   const line = header('place')?.replace(/^\S+ offset \d+(, from )?/, '')
   return html`<p>${header('message')}</p>

@@ -45,12 +45,16 @@ export function Confirmation({ request, onProgress, onClose }) {
   <//>`
 }
 
-const stepName = step => step.replace(/-store$/, '').replace(/-KSTREAM-[A-Z-]+-\d{10}$/, ' (without a name)')
+const stepName = step => step.replace(/-(store|splashdam)$/, '').replace(/-KSTREAM-[A-Z-]+-\d{10}$/, ' (without a name)')
 
 function StepConsequences({ step }) {
   return html`
-    <p>Each record enters the retry <b>${stepName(step)}</b> once more, with all its attempts. Earlier operators and other applications
-      do not receive it again. If the application is stopped, the record waits for its next start.</p>
+    ${step.endsWith('-splashdam')
+      ? html`<p>Each record returns to the step of <b>${stepName(step)}</b> that has failed. Other branches and other applications
+        do not receive it again.</p>`
+      : html`<p>Each record enters the retry <b>${stepName(step)}</b> once more, with all its attempts. Earlier operators and other applications
+        do not receive it again.</p>`}
+    <p>If the application is stopped, the record waits for its next start.</p>
     <p class="notice">It keeps its timestamp, so it is late for a window behind this step that has closed.</p>`
 }
 

@@ -36,6 +36,7 @@ public final class Site {
     private final PortTokens tokens = new PortTokens();
 
     private volatile @Nullable WebConsole webConsole;
+    private volatile @Nullable RemoteCluster cluster;
     private volatile boolean hasServer;
 
     private Site(
@@ -74,12 +75,18 @@ public final class Site {
      * Returns an empty site that also has the web console, if its module is present. It is for a process without a broker,
      * whose caller starts and closes the {@link #webConsole}.
      */
-    public Site asConsole() {
+    public Site asConsole(@Nullable RemoteCluster remote) {
         Site console = new Site(guard, monitors, permission, metrics, broker, true);
+        console.cluster = remote;
         ServiceLoader.load(WebConsole.Factory.class)
                 .findFirst()
                 .ifPresent(factory -> console.setWebConsole(factory.open(console)));
         return console;
+    }
+
+    /** Returns the cluster of a process without a broker, or null if its console has no access to it. */
+    public @Nullable RemoteCluster cluster() {
+        return cluster;
     }
 
     /** Makes the servers of this site show a web console. */

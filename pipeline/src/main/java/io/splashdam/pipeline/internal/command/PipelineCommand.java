@@ -137,6 +137,10 @@ abstract class PipelineCommand implements Runnable {
         }
     }
 
+    final boolean hasOption(String name) {
+        return spec.commandLine().getParseResult().hasMatchedOption(name);
+    }
+
     /** Returns a failure that refers to the help of this command. */
     final CommandFailure usage(String what) {
         return CommandFailure.usage(what, "see `" + spec.qualifiedName() + " --help`");

@@ -15,6 +15,11 @@ public interface PipelineOrigin {
     /** Returns the keys that the program or the file declares, including {@code application.id}. */
     Map<String, String> keys();
 
+    /** Returns false if the user has named no pipeline. */
+    default boolean isGiven() {
+        return true;
+    }
+
     /** Returns the keys that the options of this origin stand for. */
     default Map<String, String> options() {
         return Map.of();

@@ -49,6 +49,7 @@ public final class ProgramCommands {
                         run,
                         new ServeCommand(terminal, program),
                         new ResumeCommand(terminal, program.keys().get("application.id")),
+                        new DeadLettersCommand(terminal, program),
                         new PlanCommand(terminal, program),
                         recalculate,
                         new AcceptCommand(terminal, program),

@@ -52,7 +52,9 @@ public final class StoppedBroker implements AutoCloseable {
         try {
             splashdam = Splashdam.open(data, settings);
         } catch (UncheckedIOException e) {
-            throw new CommandFailure(ExitCode.CONFLICT, String.valueOf(e.getMessage()), "");
+            var failure = new CommandFailure(ExitCode.CONFLICT, String.valueOf(e.getMessage()), "");
+            failure.initCause(e.getCause());
+            throw failure;
         }
         try {
             Path credentials = data.resolve(SecurityDirectory.NAME).resolve("client.properties");

@@ -93,7 +93,12 @@ public final class HttpServers implements AutoCloseable {
     private void openConsole(StreamsConfig config, LogClient connection, ConsoleConfig at, PipelineInstance pipeline) {
         try {
             console = ApplicationConsole.start(
-                    config, connection, at, streams(pipeline), tokensOf(pipeline.definition()));
+                    config,
+                    connection,
+                    at,
+                    streams(pipeline),
+                    tokensOf(pipeline.definition()),
+                    LetterTopics.of(pipeline.definition().graph(), connection.connectionSettings()));
             consoleUrl = console.url();
             pipeline.connectors().sites().showOn(console.site());
         } catch (StartFailure e) {

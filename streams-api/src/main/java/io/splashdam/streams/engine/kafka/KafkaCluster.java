@@ -135,6 +135,11 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public Map<String, Object> connectionSettings() {
+        return settings.admin();
+    }
+
+    @Override
     public String logId() {
         return admin.call(
                 "reading the cluster id", client -> client.describeCluster().clusterId());

@@ -77,6 +77,11 @@ public interface LogClient extends LogConnection {
         return null;
     }
 
+    /** Returns the settings with which a further client of Kafka connects to this log. They are empty for an embedded broker. */
+    default Map<String, Object> connectionSettings() {
+        return Map.of();
+    }
+
     /** Returns the id of the log. Stores that were filled from another log are detected by it. */
     String logId();
 

@@ -8,6 +8,7 @@ import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.changes.Announcements;
 import io.splashdam.streams.engine.changes.TopologySummary;
+import io.splashdam.streams.engine.delay.Retrying;
 import io.splashdam.streams.engine.dsl.Graph;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.ChangedKeys;
@@ -130,6 +131,13 @@ public final class TopologyOutline {
     /** Returns the topics that are written by name. Repartition topics are no outputs. */
     public Set<String> outputs() {
         return sorted(outputSinks().map(SinkNode::topic));
+    }
+
+    /** Returns the outputs to which retries write their dead letters. */
+    public Set<String> deadLetterTopicsOfRetries() {
+        return sorted(outputSinks()
+                .filter(sink -> sink.name().endsWith(Retrying.NODE_SUFFIX))
+                .map(SinkNode::topic));
     }
 
     /** Returns true if a topic is chosen for each record, so that any topic may be written. */

@@ -1,8 +1,7 @@
-package io.splashdam.app.letters;
+package io.splashdam.pipeline.internal.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.shell.CommandFailure;
-import io.splashdam.shell.ConsoleOptions;
 import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.OutputOptions;
@@ -16,26 +15,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Implements {@code splashdam dead-letters}. The console does the work, so that both handle each letter only once. */
-@Command(
-        name = "dead-letters",
-        sortOptions = false,
-        description = "List, replay or dismiss dead letters, through the console of a running broker.",
-        footerHeading = "%nExamples:%n",
-        footer = {
-            "  splashdam dead-letters --list",
-            "  splashdam dead-letters --replay orders-dead             # shows where the letters would go",
-            "  splashdam dead-letters --replay orders-dead --execute",
-            "  splashdam dead-letters --dismiss orders-dead --error 3f2a91c0 --execute --console 10.0.0.1:9644"
-        })
-public final class DeadLettersCommand implements Callable<Integer> {
+/** Lists, replays or dismisses dead letters. A console does the work, so that each letter is handled only once. */
+final class LetterActions {
     private static final int ID_CHARS = 8;
 
     private final Terminal terminal;
@@ -52,7 +38,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
                 names = "--replay",
                 paramLabel = "TOPIC",
                 description =
-                        "Pass the letters of a retry to its step again, and append others to their original topics.")
+                        "Pass the letters to the steps that have failed. Unreadable records, and those of sinks, are appended to their topics.")
         @Nullable
         String replay;
 
@@ -74,9 +60,6 @@ public final class DeadLettersCommand implements Callable<Integer> {
     private boolean isExecuting;
 
     @Mixin
-    private final ConsoleOptions console = new ConsoleOptions();
-
-    @Mixin
     private final OutputOptions output = new OutputOptions();
 
     /** Holds the letters of a topic that have the same error, as the console describes them. */
@@ -87,14 +70,15 @@ public final class DeadLettersCommand implements Callable<Integer> {
 
         Row row() {
             String step = cause("step")
-                    .replaceFirst("-store$", "")
+                    .replaceFirst("-(store|splashdam)$", "")
                     .replaceFirst("-KSTREAM-[A-Z-]+-\\d{10}$", " (without a name)");
+            String kindOfStep = cause("step").endsWith("-splashdam") ? "application " : "retry ";
             String exception = cause("exception").substring(cause("exception").lastIndexOf('.') + 1);
             return new Row(
                     topic.path("topic").asText(),
                     letters.path("id").asText().substring(0, ID_CHARS),
                     letters.path("count").asInt(),
-                    !cause("obstacle").isEmpty() ? "" : step.isEmpty() ? "topic " + cause("topic") : "retry " + step,
+                    !cause("obstacle").isEmpty() ? "" : step.isEmpty() ? "topic " + cause("topic") : kindOfStep + step,
                     // Whoever can write a letter chooses this text.
                     (exception + ": " + cause("message")).replaceAll("^: |: $|\\p{Cntrl}", ""));
         }
@@ -105,18 +89,16 @@ public final class DeadLettersCommand implements Callable<Integer> {
     /** @param refused the numbers of the letters that stay open, by reason */
     record Result(long handled, Map<String, Long> refused) {}
 
-    /** Creates the command. */
-    public DeadLettersCommand(Terminal terminal) {
+    LetterActions(Terminal terminal) {
         this.terminal = terminal;
     }
 
-    @Override
-    public Integer call() {
-        RestApi api = console.connect("splashdam broker");
+    /** @param whenEmpty says where no letters were found */
+    ExitCode run(RestApi api, String whenEmpty) {
         List<Group> groups = select(api);
         if (action.isListing || !isExecuting) {
-            show(groups);
-            return ExitCode.OK.number();
+            show(groups, whenEmpty);
+            return ExitCode.OK;
         }
         Result result = handle(api, groups);
         terminal.out()
@@ -126,7 +108,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
                                 : (action.replay != null ? "replayed " : "dismissed ")
                                         + Words.count(result.handled, "dead letter"));
         result.refused.forEach((reason, count) -> terminal.err().println(count + " not replayed: " + reason));
-        return (result.refused.isEmpty() ? ExitCode.OK : ExitCode.FAILED).number();
+        return result.refused.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 
     private List<Group> select(RestApi api) {
@@ -135,8 +117,8 @@ public final class DeadLettersCommand implements Callable<Integer> {
                 all -> all.path("problem").asText().isEmpty());
         if (errors.isMissingNode()) {
             throw CommandFailure.notFound(
-                    "this console belongs to a process without a broker, so it has no dead letters",
-                    "name the console of a broker with --console, or read the topic with `splashdam consume`");
+                    "this console belongs to neither a broker nor a pipeline, so it has no dead letters",
+                    "name another one with --console");
         }
         String wanted = action.replay != null ? action.replay : action.dismiss;
         List<Group> groups = new ArrayList<>();
@@ -161,7 +143,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
                     isFound
                             ? "no open dead letter has the error " + error
                             : "no dead letters were found in topic " + wanted,
-                    "`splashdam dead-letters --list` shows the open ones");
+                    "--list shows the open ones");
         }
         return groups;
     }
@@ -172,7 +154,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
         }
     }
 
-    private void show(List<Group> groups) {
+    private void show(List<Group> groups, String whenEmpty) {
         List<Row> rows = groups.stream().map(Group::row).toList();
         if (output.isJson()) {
             terminal.out().println(Json.line(rows));
@@ -181,14 +163,10 @@ public final class DeadLettersCommand implements Callable<Integer> {
         var table = new Table("TOPIC", "ERROR", "LETTERS", "REPLAYS TO", "CAUSE");
         rows.forEach(row -> table.row(row.topic, row.error, row.letters, row.replaysTo, row.cause));
         table.print(terminal.out());
-        warn(
-                rows.isEmpty()
-                        ? "The console at " + console.address()
-                                + " has no open dead letters; --console selects another one."
-                        : "");
+        warn(rows.isEmpty() ? whenEmpty : "");
         if (action.replay != null) {
             warn(
-                    "All readers of a topic receive its letters again; of a retry, only that step does. The letters keep their"
+                    "All readers of a topic receive its letters again; in an application or a retry, only the failed step does. The letters keep their"
                             + " timestamps, so they are late for windows that have closed.");
         }
         warn(action.isListing ? "" : "Nothing has been changed. Add --execute.");

@@ -1,0 +1,212 @@
+package io.splashdam.console.errors;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.FreePorts;
+import io.splashdam.broker.process.KafkaProcess;
+import io.splashdam.connect.file.DataFiles;
+import io.splashdam.connect.format.CsvLines;
+import io.splashdam.console.Api;
+import io.splashdam.console.Browser;
+import io.splashdam.pipeline.PausedPart;
+import io.splashdam.pipeline.Pipeline;
+import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.streams.LogConnection;
+import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.KStream;
+import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Repairs a record that has failed behind a repartitioning and a join, without the console of a broker. */
+class PipelineLettersIT {
+    private static final Duration WAIT = Duration.ofSeconds(30);
+    private static final String LETTERS = "shop-dead-letters";
+
+    @TempDir
+    Path temp;
+
+    private volatile boolean isCorrected;
+
+    record Order(String shop, long cents) {}
+
+    record Shop(String city) {}
+
+    record Sale(String city, long cents) {}
+
+    /** Only the sum fails, so a replay must not repeat the count. */
+    private void sales(StreamsBuilder builder) {
+        builder.withTypes(PipelineLettersIT.class);
+        KTable<String, Shop> shops = builder.table("shops", Consumed.of(Shop.class), Materialized.as("shops"));
+        KStream<String, Sale> sales = builder.stream("orders", Consumed.of(Order.class))
+                .selectKey((id, order) -> order.shop())
+                .join(shops, (order, shop) -> new Sale(shop.city(), order.cents()));
+        sales.groupByKey().count(Materialized.as("counts"));
+        sales.groupByKey().aggregate(() -> 0L, (shop, sale, sum) -> add(sum, sale), Materialized.as("sums"));
+    }
+
+    private long add(long sum, Sale sale) {
+        if (sale.cents() < 0 && !isCorrected) {
+            throw new IllegalArgumentException("refunds are unknown");
+        }
+        return sum + sale.cents();
+    }
+
+    private PipelineBuilder program() {
+        return Pipeline.builder("shop")
+                .topic("orders", 2)
+                .topic("shops", 2)
+                .application("sales", this::sales)
+                .set("state.dir", temp.resolve("state"));
+    }
+
+    private String execute(PipelineBuilder program, String... args) {
+        var bytes = new ByteArrayOutputStream();
+        var out = new PrintStream(bytes, true, UTF_8);
+        assertThat(program.execute(out, out, args))
+                .as(() -> bytes.toString(UTF_8))
+                .isZero();
+        return bytes.toString(UTF_8);
+    }
+
+    @Test
+    void aCommandReplaysAfterABoundedRun() throws Exception {
+        Path shops = Files.writeString(temp.resolve("shops.csv"), "id,city\na,Oslo\n");
+        Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n3,a,5\n");
+        Supplier<PipelineBuilder> program = () -> program()
+                .source("shops", DataFiles.mirror(shops).as(CsvLines.of("id")))
+                .source("orders", DataFiles.mirror(orders).as(CsvLines.of("id")))
+                .set("embedded", temp.resolve("data"));
+        execute(program.get(), "run", "--skip", "refunds");
+
+        assertThat(execute(program.get(), "dead-letters", "--list"))
+                .contains(LETTERS, "application shop-sales", "refunds are unknown");
+        isCorrected = true;
+        assertThat(execute(program.get(), "dead-letters", "--replay", LETTERS, "--execute"))
+                .contains("replayed 1 dead letter");
+        assertThat(execute(program.get(), "dead-letters", "--replay", LETTERS, "--execute"))
+                .contains("replayed 0 dead letters");
+
+        try (Splashdam log = Splashdam.open(temp.resolve("data"))) {
+            for (int run = 0; run < 2; run++) {
+                try (Pipeline pipeline = program.get().build(Embedded.on(log))) {
+                    pipeline.run();
+                    expectTotals(pipeline, 75);
+                }
+            }
+        }
+    }
+
+    private static void expectTotals(Pipeline pipeline, long sum) {
+        assertThat(pipeline.app().store("sums").get("a")).isEqualTo(sum);
+        assertThat(pipeline.app().store("counts").get("a")).isEqualTo(3L);
+    }
+
+    @Test
+    void theConsoleOfAServiceReplaysOnACluster() throws Exception {
+        try (Splashdam broker = Splashdam.inMemory()) {
+            repairService(broker.listen(0), false);
+
+            // The broker's console knows that the letter has been handled.
+            ErrorsIT.select(new Api(broker.console(0)), 0);
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void theConsoleOfAServiceReplaysOnApacheKafka() throws Exception {
+        try (KafkaProcess kafka = KafkaProcess.start(
+                Files.createDirectory(temp.resolve("kafka")),
+                "offsets.topic.num.partitions=1",
+                "transaction.state.log.num.partitions=1")) {
+            repairService(kafka.bootstrap(), true);
+        }
+    }
+
+    private void repairService(String bootstrap, boolean usesBrowser) throws Exception {
+        String console = "127.0.0.1:" + FreePorts.next();
+        try (Pipeline pipeline = program().set("console", console).build(LogConnection.to(bootstrap, Map.of()));
+                var producer = new KafkaProducer<>(
+                        Map.<String, Object>of("bootstrap.servers", bootstrap),
+                        new StringSerializer(),
+                        new StringSerializer())) {
+            pipeline.serve();
+            producer.send(new ProducerRecord<>("shops", "a", "{\"city\":\"Oslo\"}"))
+                    .get();
+            assertThat(pipeline.awaitCaughtUp(WAIT)).isTrue();
+            for (int cents : List.of(100, -30, 5)) {
+                producer.send(new ProducerRecord<>(
+                                "orders", 1, "id" + cents, "{\"shop\":\"a\",\"cents\":" + cents + "}"))
+                        .get();
+            }
+            PausedPart pause = await().atMost(WAIT)
+                    .until(pipeline::paused, all -> !all.isEmpty())
+                    .getFirst();
+            assertThat(pause.toString()).contains("with key 'a', from topic orders, partition 1, offset 1");
+            pipeline.skip(pause);
+
+            var api = new Api(URI.create("http://" + console));
+            ErrorsIT.select(api, 1);
+            expectReadableLetter(api);
+            if (usesBrowser) {
+                Browser.require();
+                try (Browser browser = Browser.open(api.console(), "errors")) {
+                    browser.run("await page.getByText('IllegalArgumentException').click()");
+                    browser.see("orders-1, offset 1", "aside")
+                            .click("Replay…")
+                            .see("returns to the step of shop-sales", "dialog");
+                }
+            }
+            isCorrected = true;
+            assertThat(execute(program(), "dead-letters", "--replay", LETTERS, "--execute", "--console", console))
+                    .contains("replayed 1 dead letter");
+            assertThat(execute(program(), "dead-letters", "--replay", LETTERS, "--execute", "--bootstrap", bootstrap))
+                    .contains("replayed 0 dead letters");
+
+            assertThat(pipeline.awaitCaughtUp(WAIT)).isTrue();
+            expectTotals(pipeline, 75);
+            assertThat(api.get("topics/__consumer_offsets/message?partition=0&offset=0")
+                            .status())
+                    .isEqualTo(404);
+        }
+    }
+
+    private static void expectReadableLetter(Api api) {
+        JsonNode position = api.get("errors").json().at("/topics/0/groups/0/examples/0");
+        JsonNode letter = api.get("topics/" + LETTERS + "/message?partition=" + position.get("partition") + "&offset="
+                        + position.get("offset"))
+                .json()
+                .get("message");
+        Map<String, String> headers = new HashMap<>();
+        letter.get("headers")
+                .forEach(header -> headers.put(
+                        header.get("name").asText(), header.at("/value/text").asText()));
+        assertThat(letter.at("/key/text").asText()).isEqualTo("a");
+        assertThat(letter.at("/value/text").asText()).isEqualToIgnoringWhitespace("{\"shop\":\"a\",\"cents\":-30}");
+        assertThat(headers)
+                .containsEntry("__streams.errors.topic", "orders")
+                .containsEntry("__streams.errors.partition", "1")
+                .containsEntry("__streams.errors.offset", "1");
+    }
+}
