@@ -593,8 +593,8 @@ public class KafkaStreams implements AutoCloseable {
     /**
      * Returns a read-only view of a key-value store of the running application. Its methods read on the caller's
      * thread. They throw an {@link io.splashdam.streams.errors.InvalidStateStoreException} while the store is being
-     * restored. If instances share the tasks, {@code get} throws it for a key of another instance, and ranges contain
-     * only the keys of this one. A range also throws it if one of its partitions moves to another instance.
+     * restored. If instances share the tasks, {@code get} asks the other instances over HTTP, and throws it if the key's
+     * instance cannot answer. Ranges contain only the keys of this instance. A range also throws it if one of its partitions moves to another instance.
      *
      * @throws IllegalArgumentException if there is no such store, or it is of another kind
      */

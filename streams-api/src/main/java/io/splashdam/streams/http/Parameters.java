@@ -1,11 +1,13 @@
 package io.splashdam.streams.http;
 
 import io.splashdam.broker.console.Page;
+import io.splashdam.streams.engine.query.StoredEntries;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,27 @@ final class Parameters {
             // The exception below reports it.
         }
         throw new QueryFailure(Page.BAD_REQUEST, name + "=" + text + ": expected a number from 1 to " + max);
+    }
+
+    /** Returns a list of partitions such as {@code 0,2}, which is empty if the parameter is missing. */
+    List<Integer> partitions(String name, int count) {
+        String text = values.get(name);
+        List<String> numbers = text == null ? List.of() : List.of(text.split(",", -1));
+        if (!numbers.stream().allMatch(number -> number.matches("[0-9]{1,9}") && Integer.parseInt(number) < count)) {
+            throw new QueryFailure(
+                    Page.BAD_REQUEST,
+                    name + "=" + text + ": expected numbers below " + count + ", separated by commas");
+        }
+        return numbers.stream().map(Integer::valueOf).toList();
+    }
+
+    byte @Nullable [] bytes(String name) {
+        String text = values.get(name);
+        try {
+            return text == null ? null : StoredEntries.decode(text);
+        } catch (IllegalArgumentException e) {
+            throw new QueryFailure(Page.BAD_REQUEST, name + "=" + text + ": expected Base64");
+        }
     }
 
     /** Returns a time in milliseconds since 1970. The parameter can also have the form {@code 2026-01-31T12:00:00Z}. */

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.query.AppQueries;
 import io.splashdam.streams.engine.query.AskedStore;
 import io.splashdam.streams.engine.query.StoreOwner;
+import io.splashdam.streams.engine.query.StoredEntries;
 import io.splashdam.streams.picture.TopologyPicture;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,11 +45,14 @@ final class RequestRouter {
         }
         if (path.get(0).equals("stores") && (path.size() == 2 || path.size() == 3)) {
             AskedStore store = store(path.get(1));
+            if (path.size() == 2 && String.valueOf(request.uri().getRawQuery()).startsWith("stored=")) {
+                return stored(store, request);
+            }
             String active = app.started().activeServer();
             if (active != null && !isGlobal(store)) {
                 return redirectFromStandby(active, request);
             }
-            return path.size() == 2 ? rows(store, request) : key(store, path.get(2), request);
+            return path.size() == 2 ? rows(store, request) : KeySearch.respond(store, path.get(2), request);
         }
         throw new QueryFailure(
                 Page.NOT_FOUND,
@@ -123,7 +127,7 @@ final class RequestRouter {
         Parameters parameters = new Parameters(
                 request.uri().getRawQuery(), Set.of("from", "to", "fromTime", "toTime", "limit", "next"));
         if (IntStream.range(0, store.owner().partitions()).noneMatch(store.owner()::has)) {
-            return redirect(store, 0, request);
+            return Page.redirect(addressOn(store, 0, request));
         }
         String from = parameters.text("from");
         String to = parameters.text("to");
@@ -137,42 +141,29 @@ final class RequestRouter {
                 Rows.read(store, wanted, parameters.text("next"), parameters.number("limit", DEFAULT_ROWS, MAX_ROWS)));
     }
 
-    private Page key(AskedStore store, String text, Request request) {
-        Parameters parameters = new Parameters(request.uri().getRawQuery(), Set.of("fromTime", "toTime", "limit"));
-        byte[] key = Keys.bytes(store, text);
-        StorePage.Query query = new StorePage.Query(
-                key,
-                Keys.upTo(store, key),
-                parameters.timeMs("fromTime", 0),
-                parameters.timeMs("toTime", Long.MAX_VALUE));
-        List<Integer> partitions = store.partitionsOf(key);
-        for (int partition : partitions) {
-            if (!store.owner().has(partition)) {
-                return redirect(store, partition, request);
-            }
-            Rows found = Rows.ofKey(store, partition, query, parameters.number("limit", DEFAULT_ROWS, MAX_ROWS));
-            if (!found.rows().isEmpty()) {
-                // Windows and sessions have an end. A key can have several of them.
-                boolean isOne = !found.rows().get(0).containsKey("end") && !Keys.haveWindows(store);
-                return isOne ? ResponseJson.page(found.rows().get(0)) : response(store, found);
-            }
-        }
-        String scope = partitions.size() == store.owner().partitions()
-                ? ""
-                : " in this instance. If the key's producer does not partition like the application, query the other instances too";
-        throw new QueryFailure(Page.NOT_FOUND, "Store " + store.name() + " does not contain the key " + text + scope);
+    /** Answers the query of another instance's Java code. */
+    private static Page stored(AskedStore store, Request request) {
+        Parameters parameters = new Parameters(request.uri().getRawQuery(), Set.of("stored", "partitions", "next"));
+        List<Integer> partitions =
+                parameters.partitions("partitions", store.owner().partitions());
+        byte[] key = Objects.requireNonNull(parameters.bytes("stored"));
+        return Page.of(
+                "text/plain",
+                StoredEntries.read(store, key, partitions, parameters.bytes("next"))
+                        .toText());
     }
 
-    private Page redirect(AskedStore store, int partition, Request request) {
+    /** Returns the address of the same page on the instance that has a partition. */
+    static String addressOn(AskedStore store, int partition, Request request) {
         String server = store.owner().server(partition);
-        if (server == null) {
+        if (server == null || server.isEmpty()) {
             throw new QueryFailure(
                     Page.UNAVAILABLE,
                     "Partition " + partition + " of store " + store.name()
                             + " is being restored, or is in an instance whose address is unknown. Try again later,"
                             + " or set application.server for each instance");
         }
-        return Page.redirect(request.on(server));
+        return request.on(server);
     }
 
     /** Returns the addresses of the instances that have the other partitions of the store. */
@@ -180,11 +171,11 @@ final class RequestRouter {
         return IntStream.range(0, owner.partitions())
                 .filter(partition -> !owner.has(partition))
                 .mapToObj(owner::server)
-                .filter(Objects::nonNull)
+                .filter(server -> server != null && !server.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Page response(AskedStore store, Rows found) {
+    static Page response(AskedStore store, Rows found) {
         Map<String, Object> content = new LinkedHashMap<>();
         content.put("store", store.name());
         content.put("rows", found.rows());

@@ -14,8 +14,10 @@ import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.task.PartitionHash;
+import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -25,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +49,7 @@ class SharedStateIT {
     void requestsAreRedirectedToTheInstanceWithTheKey() throws Exception {
         try (Splashdam splashdam = Splashdam.open(temp.resolve("data"))) {
             splashdam.client().createTopicIfAbsent("rows", PARTITIONS, Map.of());
-            write(splashdam);
+            write(splashdam, key -> PartitionHash.partition(key, 0, key.length, PARTITIONS));
             String bootstrap = splashdam.listen(0);
             try (KafkaStreams one = app("one", bootstrap);
                     StateServer ofOne = StateServer.start(one, "0");
@@ -66,6 +69,56 @@ class SharedStateIT {
                 assertThat(get(client, ofOne, "/stores/table").body()).contains("\"others\":[\"" + ofTwo + "\"]");
             }
         }
+    }
+
+    @Test
+    void eachInstanceFindsEachKeyOfAnotherPartitioner() throws Exception {
+        try (Splashdam splashdam = Splashdam.inMemory(Map.of("group.initial.rebalance.delay.ms", "0"))) {
+            splashdam.client().createTopicIfAbsent("rows", PARTITIONS, Map.of());
+            write(splashdam, key -> key[key.length - 1] % PARTITIONS);
+            String bootstrap = splashdam.listen(0);
+            try (KafkaStreams one = withWindows("one", bootstrap);
+                    StateServer ofOne = StateServer.start(one, "0");
+                    KafkaStreams two = withWindows("two", bootstrap);
+                    StateServer ofTwo = StateServer.start(two, "0")) {
+                one.start();
+                two.start();
+                await().atMost(Duration.ofSeconds(30)).until(() -> redirects(ofOne) > 0 && redirects(ofTwo) > 0);
+                assertThat(one.awaitCaughtUp(Duration.ofSeconds(30))).isTrue();
+
+                await().atMost(Duration.ofSeconds(30))
+                        .ignoreException(InvalidStateStoreException.class)
+                        .untilAsserted(() -> {
+                            expectAllKeys(one, ofOne);
+                            expectAllKeys(two, ofTwo);
+                        });
+                assertThat(get(client, ofOne, "/stores/table/k1?searched=9").statusCode())
+                        .isEqualTo(400);
+            }
+        }
+    }
+
+    private void expectAllKeys(KafkaStreams app, StateServer server) throws Exception {
+        for (int key = 0; key < KEYS; key++) {
+            assertThat(app.store("table").get("k" + key)).isEqualTo("v" + key);
+            assertThat(app.windowStore("hours").fetch("k" + key, 0)).isEqualTo(1L);
+            assertThat(get(client, server, "/stores/table/k" + key + "?limit=5").body())
+                    .contains("\"v" + key + "\"");
+        }
+        assertThat(app.store("table").get("unknown")).isNull();
+        assertThat(get(client, server, "/stores/table/unknown").statusCode()).isEqualTo(404);
+    }
+
+    private KafkaStreams withWindows(String name, String bootstrap) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table("rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("table"))
+                .toStream()
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
+                .count(Materialized.as("hours"));
+        StreamsConfig config = StreamsConfig.of("shared").with("state.dir", temp.resolve(name));
+        return new KafkaStreams(
+                builder.build(), config, KafkaCluster.at(bootstrap, Map.of("heartbeat.interval.ms", 100)));
     }
 
     @ParameterizedTest
@@ -94,6 +147,7 @@ class SharedStateIT {
                                 .contains("\"ready\":true", exchange == ExchangeMode.LOCAL ? "STANDBY" : "RUNNING");
                     });
                 }
+                assertThat(two.store("table").get("k")).isEqualTo("v");
 
                 one.close();
                 await().atMost(Duration.ofSeconds(30))
@@ -116,15 +170,13 @@ class SharedStateIT {
                 cluster);
     }
 
-    private static void write(Splashdam splashdam) {
+    private static void write(Splashdam splashdam, ToIntFunction<byte[]> partitioner) {
         for (int key = 0; key < KEYS; key++) {
             byte[] bytes = ("k" + key).getBytes(StandardCharsets.UTF_8);
             BatchBuilder batch = new BatchBuilder(1 << 10);
             batch.begin(ByteBuffer.allocate(1 << 10));
             batch.append(1L, bytes, ("v" + key).getBytes(StandardCharsets.UTF_8));
-            Broker.of(splashdam)
-                    .client()
-                    .append("rows", PartitionHash.partition(bytes, 0, bytes.length, PARTITIONS), batch.build());
+            Broker.of(splashdam).client().append("rows", partitioner.applyAsInt(bytes), batch.build());
         }
     }
 

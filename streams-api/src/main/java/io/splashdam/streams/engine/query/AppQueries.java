@@ -58,7 +58,7 @@ public final class AppQueries {
             throw new IllegalArgumentException("Expected store " + name + " to have the kind " + kind + ", but it has "
                     + spec.shape().kind() + "; use store, windowStore or sessionStore according to its kind");
         }
-        return store.partitions(spec);
+        return store.partitions(config.applicationId(), spec);
     }
 
     /** Returns a store of any kind with its codecs, like {@link #store}. */
@@ -91,7 +91,11 @@ public final class AppQueries {
         for (SubTopology subTopology : threads.topology().subTopologies()) {
             if (subTopology.stores().stream().anyMatch(store -> store.name().equals(name))) {
                 return new TaskStoreOwner(
-                        threads, name, subTopology.id(), ready.partitions().getOrDefault(subTopology.id(), 0));
+                        threads,
+                        app.server(),
+                        name,
+                        subTopology.id(),
+                        ready.partitions().getOrDefault(subTopology.id(), 0));
             }
         }
         throw new IllegalArgumentException("There is no store " + name);

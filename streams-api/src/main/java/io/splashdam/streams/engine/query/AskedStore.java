@@ -13,7 +13,11 @@ import io.splashdam.streams.engine.task.PartitionHash;
 import io.splashdam.streams.kstream.internals.WindowSize;
 import io.splashdam.streams.processor.StateStore;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.IsolationLevel;
@@ -41,32 +45,58 @@ public record AskedStore(
                 partition, level == IsolationLevel.READ_COMMITTED ? store -> store.readCommitted(query) : query);
     }
 
-    /**
-     * Returns the partitions in which a key is looked up. These are all partitions of this instance, because a producer may
-     * have another partitioner. The partition of the default partitioner comes first, or last if another instance has it.
-     */
-    public List<Integer> partitionsOf(byte[] key) {
-        int usual = PartitionHash.partition(key, 0, key.length, owner.partitions());
-        List<Integer> all = new ArrayList<>();
-        IntStream.range(0, owner.partitions())
-                .filter(each -> each != usual && owner.has(each))
-                .forEach(all::add);
-        all.add(owner.has(usual) ? 0 : all.size(), usual);
-        return all;
+    /** Returns the partition that the default partitioner gives a key. */
+    public int usualPartition(byte[] key) {
+        return PartitionHash.partition(key, 0, key.length, owner.partitions());
     }
 
-    /** Returns the partitions of this instance. */
-    ProvidedStores partitions(StoreSpec spec) {
+    /** Returns the partitions in which a key is looked up: all, because a producer may have another partitioner. The usual one is first. */
+    public List<Integer> partitionsOf(byte[] key) {
+        int usual = usualPartition(key);
+        return IntStream.range(0, owner.partitions())
+                .boxed()
+                .sorted(Comparator.comparing(each -> each != usual))
+                .toList();
+    }
+
+    /** Returns true if this instance runs a partition. */
+    public boolean isLocal(int partition) {
+        return !owner.isStandby() && owner.has(partition);
+    }
+
+    /** Returns the partitions of this instance. A single key is also looked up in the other instances. */
+    ProvidedStores partitions(String applicationId, StoreSpec spec) {
         return new ProvidedStores(
                 () -> IntStream.range(0, owner.partitions())
                         .filter(owner::has)
                         .mapToObj(partition -> view(spec, partition))
                         .toList(),
-                wanted -> partitionsOf(bytesOf(wanted)).stream()
-                        .map(partition -> view(spec, partition))
-                        .toList(),
+                wanted -> viewsOf(bytesOf(wanted), applicationId, spec),
                 ValueForm.PLAIN,
                 level);
+    }
+
+    private List<StateStore> viewsOf(byte[] wanted, String applicationId, StoreSpec spec) {
+        List<StateStore> views = new ArrayList<>();
+        Map<Optional<String>, List<Integer>> byServer = new LinkedHashMap<>();
+        for (int partition : partitionsOf(wanted)) {
+            if (isLocal(partition)) {
+                views.add(view(spec, partition));
+            } else {
+                byServer.computeIfAbsent(Optional.ofNullable(owner.server(partition)), any -> new ArrayList<>())
+                        .add(partition);
+            }
+        }
+        byServer.forEach((server, partitions) -> views.add(view(
+                spec,
+                new RemoteKey(
+                        applicationId,
+                        spec,
+                        wanted,
+                        server.orElse(null),
+                        partitions,
+                        partitions.contains(usualPartition(wanted))))));
+        return views;
     }
 
     // The caller names the types that the topology gave the store.
@@ -82,6 +112,10 @@ public record AskedStore(
                 return owner.ask(partition, query);
             }
         };
+        return view(spec, shared);
+    }
+
+    private StateStore view(StoreSpec spec, SharedStore shared) {
         return StoreViews.of(StoreAccess.ofShared(spec, shared, key, value, windowSize), ValueForm.PLAIN);
     }
 }

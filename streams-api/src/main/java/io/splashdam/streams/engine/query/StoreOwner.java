@@ -13,7 +13,12 @@ public interface StoreOwner {
         return partition < partitions();
     }
 
-    /** Returns the {@code host:port} of the other instance that has a partition, or null if it is unknown. */
+    /** Returns true if another instance runs all tasks. */
+    default boolean isStandby() {
+        return false;
+    }
+
+    /** Returns the {@code host:port} of the other instance that has a partition. It is empty if there is no address, and null if no instance is known. */
     default @Nullable String server(int partition) {
         return null;
     }

@@ -9,7 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions of a store among the running tasks of this instance. Thread-safe. */
-record TaskStoreOwner(AppThreads app, String store, int subTopology, int partitions) implements StoreOwner {
+record TaskStoreOwner(AppThreads app, String ownServer, String store, int subTopology, int partitions)
+        implements StoreOwner {
     @Override
     public boolean has(int partition) {
         app.threads().forEach(StreamThread::awaitReplanning);
@@ -18,8 +19,15 @@ record TaskStoreOwner(AppThreads app, String store, int subTopology, int partiti
     }
 
     @Override
+    public boolean isStandby() {
+        return app.activeServer() != null;
+    }
+
+    @Override
     public @Nullable String server(int partition) {
-        return app.otherServer(new TaskId(subTopology, partition));
+        String other = isStandby() ? app.activeServer() : app.otherServer(new TaskId(subTopology, partition));
+        // Instances without addresses cannot be told apart.
+        return other == null && ownServer.isEmpty() ? "" : other;
     }
 
     @Override
