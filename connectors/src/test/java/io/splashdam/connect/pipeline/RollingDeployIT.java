@@ -14,9 +14,11 @@ import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Grouped;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.TimeWindows;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,6 +31,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -52,7 +57,8 @@ class RollingDeployIT {
     private final HttpClient client = HttpClient.newHttpClient();
     private final List<Pipeline> pipelines = new ArrayList<>();
     private String bootstrap = splashdam.listen(0);
-    private int sent;
+    private final AtomicInteger sent = new AtomicInteger();
+    private KafkaProducer<String, String> load;
 
     @TempDir
     Path temp;
@@ -95,13 +101,21 @@ class RollingDeployIT {
     @Test
     @Tag("soak")
     void aVersionWithoutARepartitioningLosesNothingOnApacheKafka() throws Exception {
+        onApacheKafka(this::removeRepartitioning);
+    }
+
+    private interface Rollout {
+        void run() throws Exception;
+    }
+
+    private void onApacheKafka(Rollout rollout) throws Exception {
         try (KafkaProcess kafka = KafkaProcess.start(
                 Files.createDirectory(temp.resolve("kafka")),
                 "offsets.topic.num.partitions=1",
                 "transaction.state.log.num.partitions=1")) {
             bootstrap = kafka.bootstrap();
             try {
-                removeRepartitioning();
+                rollout.run();
             } finally {
                 pipelines.forEach(Pipeline::close);
             }
@@ -120,6 +134,70 @@ class RollingDeployIT {
         assertThat(next.start).succeedsWithin(WAIT);
         sendAndExpectAll();
         assertThat(get(next, "/health").body()).doesNotContain(WAITS);
+    }
+
+    @Test
+    void theLastOldProcessDrainsARemovedRepartitioningUnderLoad() throws Exception {
+        removeRepartitioningUnderLoad();
+    }
+
+    @Test
+    @Tag("soak")
+    void theLastOldProcessDrainsARemovedRepartitioningOnApacheKafka() throws Exception {
+        onApacheKafka(this::removeRepartitioningUnderLoad);
+    }
+
+    /** Each record in the slow stage causes a new input record, so the repartition topic has a backlog until the old version ends. */
+    private void removeRepartitioningUnderLoad() throws Exception {
+        Consumer<StreamsBuilder> slow = builder -> withWindows(builder)
+                .repartition(Repartitioned.as("moved"))
+                .peek((key, value) -> {
+                    LockSupport.parkNanos(1_000_000);
+                    sendOne();
+                })
+                .to("out");
+        Service next;
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", bootstrap),
+                new StringSerializer(),
+                new StringSerializer())) {
+            load = producer;
+            Service first = serve(version(slow));
+            Service second = serve(version(slow));
+            next = launch(version(builder -> withWindows(builder).to("out")));
+            awaitReady(next);
+            IntStream.range(0, 500).forEach(any -> sendOne());
+            await().atMost(WAIT).until(() -> sent.get() > 1_000);
+
+            first.pipeline.close();
+            int before = sent.get();
+            await().atMost(WAIT).until(() -> sent.get() > before + 500);
+            second.pipeline.close();
+
+            assertThat(next.start).succeedsWithin(WAIT);
+        }
+        sendAndExpectAll();
+        assertThat(next.pipeline.awaitCaughtUp(WAIT)).isTrue();
+        try (var counts =
+                next.pipeline.app().<String, Long>windowStore("seconds").all()) {
+            var total = new AtomicLong();
+            counts.forEachRemaining(count -> total.addAndGet(count.value));
+            assertThat(total).hasValue(sent.get());
+        }
+    }
+
+    /** Both versions count the records in windows, behind a repartitioning that stays. */
+    private static KStream<String, String> withWindows(StreamsBuilder builder) {
+        KStream<String, String> input = input(builder);
+        input.groupBy((key, value) -> "all", Grouped.as("all"))
+                .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofSeconds(1), Duration.ofMinutes(5)))
+                .count(Materialized.as("seconds"));
+        return input;
+    }
+
+    private void sendOne() {
+        int number = sent.getAndIncrement();
+        var _ = load.send(new ProducerRecord<>("in", "key-" + number, "value-" + number));
     }
 
     @Test
@@ -217,9 +295,8 @@ class RollingDeployIT {
     private void sendAndExpectAll() {
         Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap);
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            for (int end = sent + 60; sent < end; sent++) {
-                var _ = producer.send(new ProducerRecord<>("in", "key-" + sent, "value-" + sent));
-            }
+            load = producer;
+            IntStream.range(0, 60).forEach(any -> sendOne());
         }
         settings = Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed", "fetch.max.wait.ms", 20);
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
@@ -230,7 +307,7 @@ class RollingDeployIT {
             List<String> values = new ArrayList<>();
             await().atMost(WAIT).pollInSameThread().untilAsserted(() -> {
                 consumer.poll(Duration.ofMillis(50)).forEach(record -> values.add(record.value()));
-                assertThat(values).hasSize(sent).doesNotHaveDuplicates();
+                assertThat(values).hasSize(sent.get()).doesNotHaveDuplicates();
             });
         }
     }

@@ -65,13 +65,23 @@ public final class BoundedReplay {
             Map<String, List<Long>> ends,
             Map<String, Long> heldMs)
             throws InterruptedException {
-        try (PipelineInstance instance = stopped.with(started)) {
+        deliver(stopped.with(started), applicationIds, ends, heldMs);
+    }
+
+    /** Does the same with all parts of an instance that has not started. */
+    static void deliver(
+            PipelineInstance instance,
+            Set<String> applicationIds,
+            Map<String, List<Long>> ends,
+            Map<String, Long> heldMs)
+            throws InterruptedException {
+        try (instance) {
             var limited = new BoundedReplay(instance, applicationIds, ends, heldMs);
             instance.leaveFailureToCaller();
             instance.startHeld(false);
             instance.awaitOpen();
             instance.connectors().hold().release();
-            limited.drain(started.connectors(), Goal.END, () -> false);
+            limited.drain(instance.definition().graph().connectors(), Goal.END, () -> false);
             instance.close();
             instance.expectCleanStop();
         }

@@ -162,7 +162,12 @@ public final class PipelineInstance implements AutoCloseable {
 
     /** Returns an instance of some of the parts that has not started. The same request stops both instances. */
     PipelineInstance with(PartGraph some) {
-        return new PipelineInstance(new PipelineDefinition(definition.settings(), some), connection, signals);
+        return with(some, signals);
+    }
+
+    /** Returns such an instance with signals of its own. */
+    PipelineInstance with(PartGraph some, RunSignals own) {
+        return new PipelineInstance(new PipelineDefinition(definition.settings(), some), connection, own);
     }
 
     public PipelineDefinition definition() {
@@ -537,6 +542,15 @@ public final class PipelineInstance implements AutoCloseable {
         }
     }
 
+    private void handOver() {
+        Rollout entered = rollout;
+        boolean hasStoppedCleanly = failure() == null
+                && apps.stream().allMatch(app -> app.streams().state().hasCompletedShutdown());
+        if (entered != null && flowingFromNs != null && hasStoppedCleanly) {
+            entered.handOver();
+        }
+    }
+
     private void closeParts() {
         try {
             expiry.close();
@@ -547,6 +561,7 @@ public final class PipelineInstance implements AutoCloseable {
         } finally {
             connectors.close();
             changedKeys.close();
+            handOver();
             afterStop.run();
             offsetCopies.save();
             Optional.ofNullable(rollout).ifPresent(Rollout::close);

@@ -13,6 +13,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets a process wait until no process of its pipeline runs with other parts or stages, and shows that in the probes.
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class Rollout implements AutoCloseable {
     /** How long a bounded run waits for the sessions of processes that were killed, as in a reset. */
     private static final Duration TIMEOUT_OF_RUN = Duration.ofSeconds(15);
+
+    private static final Logger log = LoggerFactory.getLogger(Rollout.class);
 
     private final PipelineInstance instance;
     private final String id;
@@ -81,6 +85,22 @@ final class Rollout implements AutoCloseable {
                 ? List.of()
                 : List.of("The processes run " + count + " versions of the code, so each record meets one of them");
         return new Health("MIXED", false, instance.hasOpened(), problems, Map.of());
+    }
+
+    /** Called when the parts of this process have stopped without a failure, and before {@link #close}. */
+    void handOver() {
+        try {
+            if (version.hasSuccessor()) {
+                new Handover(instance).run();
+            }
+        } catch (RuntimeException e) {
+            log.warn(
+                    "Pipeline {} has not finished the records that are under way, so the next version may refuse to take over: {}",
+                    id,
+                    e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Nullable

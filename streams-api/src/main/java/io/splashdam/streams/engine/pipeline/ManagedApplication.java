@@ -11,6 +11,8 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.changes.Rescaling;
+import io.splashdam.streams.engine.changes.StateReader;
+import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
@@ -71,11 +73,14 @@ public final class ManagedApplication {
         /** Returns the time until the next attempt. */
         Duration pause();
 
-        /** Says in the log and in the probes that this process waits, until it has entered. */
+        /** Says in the log, in the probes and to the running version that this process waits, until it has entered. */
         void showWait();
 
         /** Returns the text of {@link #showWait}, or an empty text. */
         String waitReason();
+
+        /** Returns true if this process has entered, and a process of another version waits. */
+        boolean hasSuccessor();
 
         /** Returns the number of different hashes of the code among the running processes. It is 0 if that is unknown. */
         int codeCount();
@@ -229,6 +234,18 @@ public final class ManagedApplication {
         return () -> pauses.entrySet().stream()
                 .allMatch(
                         each -> each.getValue().getCount() == 0 || each.getKey().hasEnded());
+    }
+
+    /** Returns true if a stopped application has left records in its repartition topics, or open calls. */
+    public boolean hasRecordsUnderWay() {
+        var state = new StateReader(logClient(), id());
+        return lifecycle.topology().repartitions().stream().anyMatch(each -> state.hasUnread(each.topic()))
+                || !OpenCallsCheck.stored(id(), logClient()).isEmpty();
+    }
+
+    /** Returns true if another instance runs the application. */
+    public boolean hasOtherInstances() {
+        return logClient().hasInstances(id());
     }
 
     /** Returns the client that has the settings of this application. */

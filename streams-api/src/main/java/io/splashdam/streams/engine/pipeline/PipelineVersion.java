@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.log.VersionMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,6 +25,8 @@ import org.slf4j.LoggerFactory;
  */
 final class PipelineVersion implements ManagedApplication.Version {
     private static final Logger log = LoggerFactory.getLogger(PipelineVersion.class);
+
+    private static final long ANNOUNCEMENT_NS = 5_000_000_000L;
 
     private final LogClient logClient;
     private final String subject;
@@ -41,6 +44,8 @@ final class PipelineVersion implements ManagedApplication.Version {
 
     /** Guarded by {@code this}, like {@link #isClosed}. */
     private Runnable leave = () -> {};
+
+    private Runnable endWait = () -> {};
 
     private boolean isClosed;
 
@@ -84,6 +89,7 @@ final class PipelineVersion implements ManagedApplication.Version {
         hasEntered = turn == Turn.OPEN;
         if (hasEntered) {
             show("");
+            setEndOfWait(() -> {});
         }
         return hasEntered;
     }
@@ -138,8 +144,41 @@ final class PipelineVersion implements ManagedApplication.Version {
 
     @Override
     public void showWait() {
+        announceWait();
         show(VersionGate.explainWait(subject));
         log.warn("{}", waitReason);
+    }
+
+    /** The process counts as ready only when the running version can see it, because that version may be stopped at once. */
+    private void announceWait() {
+        setEndOfWait(logClient.showPresence(successors()));
+        long deadlineNs = System.nanoTime() + ANNOUNCEMENT_NS;
+        while (logClient.membersOf(LogClient.presenceGroup(successors())) instanceof GroupMembers members
+                && members.isEmpty()
+                && System.nanoTime() - deadlineNs < 0) {
+            LockSupport.parkNanos(Turn.UNDECIDED.pause().toNanos());
+        }
+    }
+
+    private String successors() {
+        return work + "-next";
+    }
+
+    private synchronized void setEndOfWait(Runnable next) {
+        endWait.run();
+        endWait = next;
+        if (isClosed) {
+            next.run();
+        }
+    }
+
+    @Override
+    public boolean hasSuccessor() {
+        return hasEntered
+                && logClient.hasGroups()
+                && logClient.isReachable()
+                && logClient.membersOf(LogClient.presenceGroup(successors())) instanceof GroupMembers members
+                && !members.isEmpty();
     }
 
     private void show(String reason) {
@@ -173,5 +212,6 @@ final class PipelineVersion implements ManagedApplication.Version {
     public synchronized void close() {
         isClosed = true;
         leave.run();
+        endWait.run();
     }
 }
