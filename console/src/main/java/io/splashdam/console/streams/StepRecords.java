@@ -38,6 +38,7 @@ public final class StepRecords {
      * @param node the node of the chosen one among {@code steps}
      * @param isAvailable false if this console can look into no instance
      * @param otherHosts the instances whose records this console cannot show
+     * @param elsewhere says where the other tasks of the step run, or is empty
      */
     record Seen(
             StreamsApi.Row application,
@@ -46,7 +47,8 @@ public final class StepRecords {
             List<LookReport.Entry> entries,
             boolean isComplete,
             boolean isAvailable,
-            List<String> otherHosts) {}
+            List<String> otherHosts,
+            String elsewhere) {}
 
     /** Also makes this node respond to the others. */
     public StepRecords(Site site, NodeCalls calls) {
@@ -74,6 +76,10 @@ public final class StepRecords {
                 .filter(host -> found.stream().noneMatch(report -> report.host().equals(host)))
                 .distinct()
                 .toList();
+        List<InstanceReport> shown = application
+                .reports()
+                .filter(report -> !otherHosts.contains(report.host()))
+                .toList();
         return new Seen(
                 row,
                 steps,
@@ -81,7 +87,8 @@ public final class StepRecords {
                 found.stream().flatMap(report -> report.entries().stream()).toList(),
                 !found.isEmpty() && found.stream().allMatch(LookReport::isComplete),
                 !found.isEmpty(),
-                otherHosts);
+                otherHosts,
+                UnseenTasks.describe(node, application, shown));
     }
 
     /** Accepts the id of a card, or the name of a node. */

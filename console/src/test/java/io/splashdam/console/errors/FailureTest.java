@@ -14,7 +14,8 @@ class FailureTest {
 
     @Test
     void theStatusOfAResponseIsAPartOfTheError() {
-        var failure = new Failure("", "https://shop.example answered 422 order 17 is unknown", "orders", 0, 7, "", -1, "");
+        var failure =
+                new Failure("", "https://shop.example answered 422 order 17 is unknown", "orders", 0, 7, "", -1, "");
 
         assertThat(failure.pattern()).isEqualTo("https://shop.example answered 422 order … is unknown");
     }

@@ -33,7 +33,7 @@ const COLUMNS = [
   { title: 'In', class: 'wrap', cell: row => row.input ? item(row.input) : html`<span class="dim">an earlier or unknown input</span>` },
   { title: 'Out', class: 'wrap', cell: outputsOf }]
 
-export function Records({ steps, node, entries, isComplete, otherHosts, isAvailable }) {
+export function Records({ steps, node, entries, isComplete, otherHosts, elsewhere, isAvailable }) {
   const begin = changes => {
     endLook()
     setParams(changes)
@@ -44,6 +44,7 @@ export function Records({ steps, node, entries, isComplete, otherHosts, isAvaila
       A pipeline shows them in the console of its own process, whose address <code>serve</code> prints, or with <code>--look STEP</code>.
       For other applications, only the topics can be viewed.
     </p>`}
+    ${elsewhere && !otherHosts.length && html`<p class="notice">${elsewhere} The console of that process shows its records.</p>`}
     ${isAvailable && html`<div class="tools">
       <select aria-label="Step" value=${node} onChange=${event => begin({ step: event.target.value })}>
         ${steps.map(step => html`<option value=${step.node}>${step.label}</option>`)}
@@ -52,5 +53,6 @@ export function Records({ steps, node, entries, isComplete, otherHosts, isAvaila
       <span class="dim" role="status">${isComplete ? 'This look is complete.' : 'Waiting for records…'}</span>
     </div>
     <div class="records"><${Table} label="records" rows=${entries} columns=${COLUMNS} id=${row => entries.indexOf(row)}
-      tone=${row => row.reason && !row.outputs.length ? 'slow' : null} empty="No record has reached this step since the look began."/></div>`}`
+      tone=${row => row.reason && !row.outputs.length ? 'slow' : null}
+      empty=${`No record has reached this step${elsewhere ? ' in this process' : ''} since the look began.`}/></div>`}`
 }

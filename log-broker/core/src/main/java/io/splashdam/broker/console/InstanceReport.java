@@ -3,9 +3,11 @@ package io.splashdam.broker.console;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Describes one instance of a streams application at one moment. Counters begin at 0 with the instance. What the
@@ -41,6 +43,7 @@ public record InstanceReport(
     public static final long UNKNOWN = -1;
 
     private static final String DIFFERENCE = "results.differ.";
+    private static final String SHARED_TASKS = "shared.tasks.";
     private static final int MAX_DIFFERENCES = 10;
 
     /** Returns the entries of {@link #settings} that contain the first ten of some {@link #differences}. */
@@ -48,6 +51,27 @@ public record InstanceReport(
         return IntStream.range(0, Math.min(differences.size(), MAX_DIFFERENCES))
                 .boxed()
                 .collect(Collectors.toMap(index -> DIFFERENCE + index, differences::get));
+    }
+
+    /**
+     * Describes the tasks of a sub-topology, of which other instances may have some.
+     *
+     * @param servers the HTTP addresses of those instances, as far as they have any
+     */
+    public record SharedTasks(int count, List<String> servers) {
+        /** Returns the entry for the settings of a report. */
+        public Map<String, String> toEntry(int subTopology) {
+            return Map.of(SHARED_TASKS + subTopology, (count + " " + String.join(" ", servers)).strip());
+        }
+    }
+
+    /** Returns nothing if the instance has all tasks, or does not say. */
+    public Optional<SharedTasks> sharedTasks(int subTopology) {
+        List<String> words =
+                List.of(settings.getOrDefault(SHARED_TASKS + subTopology, "").split(" ", -1));
+        return words.getFirst().matches("[0-9]{1,9}")
+                ? Optional.of(new SharedTasks(Integer.parseInt(words.getFirst()), words.subList(1, words.size())))
+                : Optional.empty();
     }
 
     /** Returns texts that say why a recalculation would give other results. */
@@ -58,10 +82,10 @@ public record InstanceReport(
                 .toList();
     }
 
-    /** Returns the settings without the {@link #differences}. */
+    /** Returns the settings without the {@link #differences} and the {@link #sharedTasks}. */
     public Map<String, String> shownSettings() {
         Map<String, String> shown = new TreeMap<>(settings);
-        shown.keySet().removeIf(key -> key.startsWith(DIFFERENCE));
+        shown.keySet().removeIf(key -> Stream.of(DIFFERENCE, SHARED_TASKS).anyMatch(key::startsWith));
         return shown;
     }
 

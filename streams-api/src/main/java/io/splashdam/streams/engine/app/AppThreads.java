@@ -5,6 +5,7 @@ import io.splashdam.streams.engine.changes.ChangeCheck;
 import io.splashdam.streams.engine.changes.MissedTombstones;
 import io.splashdam.streams.engine.group.Instances;
 import io.splashdam.streams.engine.localstate.AppStores;
+import io.splashdam.streams.engine.localstate.KeptTotals;
 import io.splashdam.streams.engine.localstate.StandbyReports;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.localstate.TaskDatabases;
@@ -12,6 +13,7 @@ import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.HostTasks;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OffsetCopy;
+import io.splashdam.streams.engine.metrics.NodeCounts;
 import io.splashdam.streams.engine.monitor.AppMonitor;
 import io.splashdam.streams.engine.monitor.Looks;
 import io.splashdam.streams.engine.monitor.SlowFrames;
@@ -78,6 +80,7 @@ public final class AppThreads {
     private Runnable endPresence = () -> {};
     private volatile @Nullable EndOfInput endOfInput;
     private volatile @Nullable AppStores stores;
+    private volatile @Nullable KeptTotals totals;
     private volatile @Nullable GlobalStores globals;
     private volatile @Nullable GlobalStreamThread globalStreamThread;
 
@@ -136,6 +139,7 @@ public final class AppThreads {
         changes.verify();
         planning.adopt(start.plan());
         topology = start.plan().topology();
+        totals = Profile.isKafkaStreams() ? null : localState.readTotals(topology);
         boolean isInGroup = context.isInGroup(topology);
 
         StateDirectory opened = localState.directory();
@@ -328,6 +332,13 @@ public final class AppThreads {
         return new ThreadReports(this);
     }
 
+    /** Returns what has become of the records, including those of earlier runs. Thread-safe. */
+    Map<String, NodeCounts> countsOfAllRuns() {
+        KeptTotals kept = totals;
+        Map<String, NodeCounts> sinceStart = context.metrics().meter().counts();
+        return kept == null ? sinceStart : kept.plus(sinceStart);
+    }
+
     /** Returns the samples of slow operators. Thread-safe. */
     SlowFrames frames() {
         return monitor.frames();
@@ -506,6 +517,9 @@ public final class AppThreads {
             all.close();
         }
         monitor.close();
+        if (isOrderly && totals instanceof KeptTotals kept) {
+            kept.save(context.metrics().meter().counts());
+        }
         waits.close();
         context.metrics().meter().lags().clear();
         localState.close();

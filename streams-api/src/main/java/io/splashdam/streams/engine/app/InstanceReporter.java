@@ -24,9 +24,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the reports of an instance. Thread-safe. It takes no lock that a function of the application may hold. */
@@ -86,7 +88,10 @@ public final class InstanceReporter {
                 operators(nodes),
                 InputLags.inputs(lags),
                 tasks.stream().map(InstanceReporter::task).toList(),
-                StepTotals.of(app.topology(), meter));
+                StepTotals.of(
+                        app.topology(),
+                        app.threads() instanceof AppThreads threads ? threads.countsOfAllRuns() : Map.of(),
+                        meter));
     }
 
     /** The topology changes when a pattern matches other topics. */
@@ -116,7 +121,27 @@ public final class InstanceReporter {
             shown.put(DeadLetter.TOPIC_SETTING, deadLetterTopic);
         }
         shown.putAll(InstanceReport.entriesOf(app.differences()));
+        if (app.threads() instanceof AppThreads threads && threads.isPlanned() && !threads.hasAllTasks()) {
+            threads.planned()
+                    .partitions()
+                    .forEach((id, count) ->
+                            shown.putAll(sharedTasks(threads, id, count).toEntry(id)));
+        }
         return shown;
+    }
+
+    private static InstanceReport.SharedTasks sharedTasks(AppThreads threads, int subTopology, int count) {
+        List<String> servers = IntStream.range(0, count)
+                .mapToObj(partition -> Optional.ofNullable(
+                        threads.isInGroup()
+                                ? threads.otherServer(new TaskId(subTopology, partition))
+                                : threads.activeServer()))
+                .flatMap(Optional::stream)
+                .filter(server -> !server.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+        return new InstanceReport.SharedTasks(count, servers);
     }
 
     private Map<String, Operator> operators(List<Node> nodes) {

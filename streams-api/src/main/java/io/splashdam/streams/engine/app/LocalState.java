@@ -1,8 +1,10 @@
 package io.splashdam.streams.engine.app;
 
 import io.splashdam.state.StoreType;
+import io.splashdam.streams.engine.localstate.KeptTotals;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.localstate.StoreFlushes;
+import io.splashdam.streams.engine.log.GroupVersion;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.ResetMarker;
 import io.splashdam.streams.engine.runtime.GlobalStores;
@@ -10,6 +12,7 @@ import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.SubTopology;
+import io.splashdam.streams.engine.topology.TopologyNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -29,6 +32,9 @@ final class LocalState {
     private final LogClient logClient;
     private @Nullable StateDirectory directory;
     private @Nullable StoreFlushes storeFlushes;
+
+    /** Identifies the log and the last reset. */
+    private String origin = "";
 
     LocalState(InstanceContext context) {
         this.context = context;
@@ -57,7 +63,18 @@ final class LocalState {
     /** Deletes stores that are from another log or older than a reset. Fails if a reset has not finished. */
     void deleteOutdatedStores() {
         String generation = ResetMarker.generation(logClient, config.applicationId());
-        directory().deleteStoresOfOtherLog(logClient.logId() + generation);
+        origin = logClient.logId() + generation;
+        directory().deleteStoresOfOtherLog(origin);
+    }
+
+    /** Reads the totals of the earlier runs. Must follow {@link #deleteOutdatedStores}. */
+    KeptTotals readTotals(ProcessorTopology topology) {
+        List<String> nodes = topology.subTopologies().stream()
+                .flatMap(each -> each.nodes().stream())
+                .map(TopologyNode::name)
+                .sorted()
+                .toList();
+        return new KeptTotals(directory(), GroupVersion.of(origin + nodes).digest());
     }
 
     /** Starts to flush the stores periodically, and to delete unused ones. Only the first call has an effect. */

@@ -260,6 +260,11 @@ public final class StateDirectory implements AutoCloseable {
         return sizeBytes;
     }
 
+    /** Returns the file of the {@link KeptTotals}. */
+    Path totals() {
+        return directory.resolve("totals");
+    }
+
     /** Returns the directory with the stores of a task. */
     public Path task(TaskId task) {
         return directory.resolve(task.toString());

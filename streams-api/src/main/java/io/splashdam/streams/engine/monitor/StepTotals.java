@@ -26,16 +26,21 @@ public final class StepTotals {
     private final Map<String, NodeCounts> counts;
     private final Map<String, WaitingResults> waiting;
 
-    private StepTotals(ProcessorTopology topology, AppMeter meter) {
+    private StepTotals(ProcessorTopology topology, Map<String, NodeCounts> counts, AppMeter meter) {
         this.topology = topology;
-        this.counts = meter.counts();
+        this.counts = counts;
         this.waiting = meter.waitingResults();
     }
 
     /** Returns the totals of an instance, in the order of the calls that have added the steps. */
     public static List<StepReport> of(ProcessorTopology topology, AppMeter meter) {
+        return of(topology, meter.counts(), meter);
+    }
+
+    /** Returns the totals for other counts than those since the start. */
+    public static List<StepReport> of(ProcessorTopology topology, Map<String, NodeCounts> counts, AppMeter meter) {
         return StepNodes.of(topology).stream()
-                .map(new StepTotals(topology, meter)::report)
+                .map(new StepTotals(topology, counts, meter)::report)
                 .toList();
     }
 
