@@ -15,9 +15,11 @@ import io.splashdam.console.Browser;
 import io.splashdam.pipeline.PausedPart;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.errors.InvalidStateStoreException;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
@@ -115,6 +117,36 @@ class PipelineLettersIT {
                     expectTotals(pipeline, 75);
                 }
             }
+        }
+    }
+
+    @Test
+    void aLetterEntersATaskThatAWorkerRuns() throws Exception {
+        Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n");
+        Supplier<PipelineBuilder> program = () -> Pipeline.builder("shop")
+                .source("orders", DataFiles.mirror(orders).as(CsvLines.of("id")))
+                .application(
+                        "sales",
+                        builder -> builder.withTypes(PipelineLettersIT.class).stream("orders", Consumed.of(Order.class))
+                                .map((id, order) -> KeyValue.pair(order.shop(), add(0, new Sale("", order.cents()))))
+                                .groupByKey()
+                                .reduce(Long::sum, Materialized.as("sums")))
+                .set("num.stream.threads", 3)
+                .set("state.dir", temp.resolve("state"))
+                .set("embedded", temp.resolve("data"));
+        execute(program.get(), "run", "--skip", "refunds");
+        isCorrected = true;
+
+        try (Splashdam log = Splashdam.open(temp.resolve("data"));
+                Pipeline pipeline = program.get().build(Embedded.on(log))) {
+            pipeline.serve();
+            var api = new Api(log.console(0));
+            api.post("errors/" + LETTERS + "/replay", ErrorsIT.select(api, 1)).json();
+
+            await().atMost(WAIT)
+                    .ignoreException(InvalidStateStoreException.class)
+                    .untilAsserted(() ->
+                            assertThat(pipeline.app().store("sums").get("a")).isEqualTo(70L));
         }
     }
 

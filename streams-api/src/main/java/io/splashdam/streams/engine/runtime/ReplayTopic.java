@@ -40,6 +40,9 @@ final class ReplayTopic {
     private final LogClient logClient;
     private @Nullable String createdId;
 
+    /** Brokers log each refusal, so the request is not repeated. */
+    private volatile boolean isDenied;
+
     /**
      * Holds the records behind an offset.
      *
@@ -76,10 +79,11 @@ final class ReplayTopic {
     @Nullable
     Page read(Page last) {
         try {
-            return readAfter(last);
+            return isDenied ? Page.NONE : readAfter(last);
         } catch (RuntimeException e) {
             // Without the permission to see the topic, the application cannot have created it.
             if (e.getCause() instanceof AuthorizationException) {
+                isDenied = true;
                 return Page.NONE;
             }
             if (!Thread.currentThread().isInterrupted()) {
