@@ -15,6 +15,8 @@ import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.shell.Json;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.JoinWindows;
+import io.splashdam.streams.kstream.Materialized;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,11 +24,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,6 +81,61 @@ class BenchmarkIT {
                     assertThat(join.get("in").asLong()).isEqualTo(400);
                     assertThat(join.get("out").asLong()).isEqualTo(200);
                 });
+    }
+
+    /** The refunds belong to the last tenth of the orders, and the table has event times. */
+    @Test
+    void partnersOfAJoinMeetAndALookupTableIsReadOnce() throws IOException {
+        Instant start = Instant.parse("2026-03-02T09:00:00.001Z");
+        IntFunction<String> line = id -> id + "," + start.plusSeconds(id) + "\n";
+        Path orders = Files.writeString(
+                directory.resolve("orders.csv"),
+                "id,placed\n" + IntStream.range(0, 200).mapToObj(line).collect(Collectors.joining()));
+        Path refunds = Files.writeString(
+                directory.resolve("refunds.csv"),
+                "id,placed\n" + IntStream.range(180, 200).mapToObj(line).collect(Collectors.joining()));
+        Path shops = Files.writeString(directory.resolve("timed.csv"), "id,placed\n" + line.apply(0));
+        var met = new AtomicLong();
+        var rows = new AtomicLong();
+        Consumed<String, Order> timed = Consumed.of(Order.class)
+                .withTimestampExtractor(
+                        (record, before) -> ((Order) record.value()).placed().toEpochMilli());
+        PipelineBuilder program = Pipeline.builder("shop").application("join", builder -> {
+            builder.withTypes(BenchmarkIT.class);
+            var table = builder.table("shops", timed, Materialized.as("shops"));
+            table.toStream().foreach((id, shop) -> rows.incrementAndGet());
+            builder.stream("orders", timed)
+                    .leftJoin(table, (order, shop) -> order)
+                    .join(
+                            builder.stream("refunds", timed),
+                            (order, refund) -> order,
+                            JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMillis(20), Duration.ofMinutes(1)))
+                    .foreach((id, order) -> met.incrementAndGet());
+        });
+
+        run(
+                program,
+                "--rate=220",
+                "--seconds=1",
+                "--sample=orders=" + orders,
+                "--sample=refunds=" + refunds,
+                "--sample=shops=" + shops,
+                "--key=orders=id",
+                "--key=refunds=id",
+                "--key=shops=id",
+                "--unique=orders=id",
+                "--unique=refunds=id");
+
+        // The warm-up is the first of two passes.
+        assertThat(met).hasValue(40);
+        assertThat(rows).hasValue(1);
+    }
+
+    private void run(PipelineBuilder program, String... options) {
+        var printed = new PrintStream(out, true, UTF_8);
+        String[] args = Stream.concat(Stream.of("perf", "--dir=" + directory), Stream.of(options))
+                .toArray(String[]::new);
+        assertThat(program.execute(printed, printed, args)).as("%s", out).isZero();
     }
 
     @Test

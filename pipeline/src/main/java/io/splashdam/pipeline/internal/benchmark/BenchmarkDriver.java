@@ -62,6 +62,7 @@ public final class BenchmarkDriver {
     private void start() throws InterruptedException {
         // No user can resume a part of this copy, so a failure has to end the benchmark.
         run.onOpen(addresses -> run.instance().paused().setService(false));
+        sandbox.useSerdesOf(run.instanceWithKeptIds());
         run.serve();
         PipelineInstance instance = run.instance();
         new Drain(instance).awaitExistingInput();

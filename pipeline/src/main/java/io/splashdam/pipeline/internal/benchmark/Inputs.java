@@ -6,13 +6,16 @@ import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.graph.ConnectorTypes;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
-import io.splashdam.pipeline.internal.runtime.InputKinds;
+import io.splashdam.pipeline.internal.runtime.PipelineInstance;
+import io.splashdam.streams.engine.pipeline.RecordPaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,7 @@ final class Inputs {
     private final List<ConnectorDefinition> sources = new ArrayList<>();
     private final List<Generator> generators = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private final Map<String, SchemaRecords> schemas = new HashMap<>();
 
     /** @param original null if only other programs or plugins write the topic */
     private record Input(
@@ -47,19 +51,35 @@ final class Inputs {
         this.request = request;
         List<Input> inputs = inputs();
         checkNames(inputs.stream().map(Input::name).toList());
-        var kinds = new InputKinds(graph);
+        RecordPaths paths = graph.paths();
         List<Input> sampled = inputs.stream()
                 .filter(each -> request.samples().containsKey(each.name()))
                 .toList();
         List<Input> events =
-                sampled.stream().filter(each -> !isLookup(each, kinds)).toList();
+                sampled.stream().filter(each -> !isLookup(each.topic(), paths)).toList();
         List<Input> multiplied = events.isEmpty() ? sampled : events;
         multiply(multiplied);
-        inputs.stream().filter(each -> !multiplied.contains(each)).forEach(each -> keep(each, isLookup(each, kinds)));
+        inputs.stream()
+                .filter(each -> !multiplied.contains(each))
+                .forEach(each -> keep(each, isLookup(each.topic(), paths)));
     }
 
-    private boolean isLookup(Input input, InputKinds kinds) {
-        return kinds.fillsJoinedTable(input.topic()) || graph.isOnlyTable(input.topic());
+    /** Any writer may fill a lookup table, with or without event times. A stream that passes a join or windows is no such table. */
+    private boolean isLookup(String topic, RecordPaths paths) {
+        boolean isLookedUp = paths.isLookedUp(topic)
+                || !paths.affectedGlobalTopics(topic).isEmpty()
+                || paths.isTableBesideStream(topic);
+        boolean hasEvents = !paths.isOnlyTable(topic) && (paths.passesJoin(topic) || paths.passesWindows(topic));
+        return graph.isOnlyTable(topic) || (isLookedUp && !hasEvents);
+    }
+
+    private SchemaRecords schemasOf(Input input) {
+        return schemas.computeIfAbsent(input.topic(), topic -> new SchemaRecords(topic, graph));
+    }
+
+    /** See {@link SchemaRecords#useSerdesOf}. */
+    void useSerdesOf(PipelineInstance instance) {
+        schemas.values().forEach(each -> each.useSerdesOf(instance));
     }
 
     private List<Input> inputs() {
@@ -99,12 +119,17 @@ final class Inputs {
         var uniqueValues = new UniqueValues(samples.stream()
                 .flatMap(sample -> uniqueFields(sample).stream().flatMap(field -> sample.valuesOf(field).stream()))
                 .toList());
-        long size = samples.stream().mapToLong(sample -> sample.rows().size()).sum();
+        List<Multiplier> multipliers = samples.stream()
+                .map(sample -> new Multiplier(
+                        sample, request.timeFields().get(sample.name()), uniqueFields(sample), uniqueValues))
+                .toList();
+        List<Share> shares = Share.of(IntStream.range(0, samples.size())
+                .mapToObj(i -> multipliers.get(i).timesMs(samples.get(i)))
+                .toList());
         for (int i = 0; i < inputs.size(); i++) {
             Sample sample = samples.get(i);
-            var multiplier =
-                    new Multiplier(sample, request.timeFields().get(sample.name()), uniqueFields(sample), uniqueValues);
-            var generator = new Generator(inputs.get(i).topic(), multiplier, size);
+            Multiplier multiplier = multipliers.get(i);
+            var generator = new Generator(inputs.get(i).topic(), multiplier, shares.get(i), schemasOf(inputs.get(i)));
             generators.add(generator);
             sources.add(inputs.get(i).with(generator, OF_GENERATORS));
             notes.add(describe(sample, multiplier.timeField()));
@@ -128,7 +153,12 @@ final class Inputs {
     private void keep(Input input, boolean isLookup) {
         if (isLookup) {
             SourceConnector reader = reader(input);
-            sources.add(input.with(reader, Map.of()).once());
+            SchemaRecords records = schemasOf(input);
+            SourceConnector rows = records.hasSchema()
+                    ? records.tableOf(Sample.readAll(
+                            input.name(), reader, input.settings().skipsBadRecords()))
+                    : reader;
+            sources.add(input.with(rows, Map.of()).once());
             notes.add(input.name() + " is a lookup table, and is read once from " + reader.system() + ".");
         } else {
             notes.add(input.name() + " has no sample, and gets no records.");

@@ -120,8 +120,11 @@ final class Multiplier {
         return timeField;
     }
 
-    int sampleSize() {
-        return templates.size();
+    /** Returns the event time of each record of the sample. */
+    List<Optional<Long>> timesMs(Sample sample) {
+        return sample.rows().stream()
+                .map(row -> row.field(timeField).flatMap(this::timeMs))
+                .toList();
     }
 
     /** Returns a record by its index, which counts from 0. */

@@ -27,10 +27,26 @@ record Sample(String name, List<Row> rows) {
 
     /** Reads a source once, or throws an {@link IllegalArgumentException} if it has no valid record. */
     static Sample read(String name, SourceConnector reader, boolean skipsBadRecords) {
+        return read(name, reader, skipsBadRecords, MAX_RECORDS, MAX_BYTES);
+    }
+
+    /** Reads like {@link #read}, but all records. */
+    static Sample readAll(String name, SourceConnector reader, boolean skipsBadRecords) {
+        return read(name, reader, skipsBadRecords, Integer.MAX_VALUE, Long.MAX_VALUE);
+    }
+
+    /** Returns the bytes by which a record counts for the size of a poll. */
+    static int sizeOf(SourceRecord record) {
+        byte[] value = record.value();
+        return 1 + (value == null ? 0 : value.length);
+    }
+
+    private static Sample read(
+            String name, SourceConnector reader, boolean skipsBadRecords, int maxRecords, long maxBytes) {
         var rows = new Rows(name, skipsBadRecords);
         try (Source source = reader.open(SourceConnector.Context.once(name, Map.of()))) {
             boolean hasBacklog = true;
-            while (hasBacklog && rows.all.size() < MAX_RECORDS && rows.bytes < MAX_BYTES) {
+            while (hasBacklog && rows.all.size() < maxRecords && rows.bytes < maxBytes) {
                 hasBacklog = source.poll(rows, POLL_BYTES);
                 source.onCommitted();
             }
@@ -40,7 +56,7 @@ record Sample(String name, List<Row> rows) {
         if (rows.all.isEmpty()) {
             throw new IllegalArgumentException("the sample of " + name + " has no records");
         }
-        return new Sample(name, List.copyOf(rows.all));
+        return new Sample(name, rows.all.stream().limit(maxRecords).toList());
     }
 
     /** Returns all values of a field, or throws an {@link IllegalArgumentException} if there is none. */
@@ -69,9 +85,7 @@ record Sample(String name, List<Row> rows) {
         public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
             byte[] value = record.value();
             bytes += value == null ? 0 : value.length;
-            if (all.size() < MAX_RECORDS) {
-                all.add(new Row(record, JsonField.allOf(value)));
-            }
+            all.add(new Row(record, JsonField.allOf(value)));
             return true;
         }
 

@@ -6,6 +6,7 @@ import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import io.splashdam.pipeline.internal.graph.TopicDefinition;
+import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.StreamsConfig;
 import java.nio.file.Path;
@@ -116,6 +117,10 @@ public final class Sandbox {
 
     BenchmarkRequest request() {
         return request;
+    }
+
+    void useSerdesOf(PipelineInstance instance) {
+        inputs.useSerdesOf(instance);
     }
 
     List<Generator> generators() {

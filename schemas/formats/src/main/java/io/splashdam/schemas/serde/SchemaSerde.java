@@ -6,6 +6,7 @@ import io.splashdam.schemas.client.RegistryRefusal;
 import io.splashdam.schemas.client.WireFormat;
 import io.splashdam.schemas.format.ParsedSchema;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -169,6 +171,30 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
     /** Returns a key or value as JSON for the pages of a store. Fails within seconds if the registry is away. */
     String toJson(byte[] bytes) {
         return String.valueOf(session().toJson(bytes));
+    }
+
+    /** Returns a function that converts the JSON of a sample to a key or value of a topic, for the load generator. */
+    UnaryOperator<byte[]> jsonWriter(String topic) {
+        Binding binding = fixed;
+        if (binding == null) {
+            throw new IllegalArgumentException("the serde of topic " + topic
+                    + " has no schema with which the sample can be written; give it a class or a schema");
+        }
+        ParsedSchema schema = binding.schema().parse();
+        return json ->
+                session().write(topic, binding, payloadOf(new String(json, StandardCharsets.UTF_8), schema, binding));
+    }
+
+    /** A key that is not an object has no quotes in a sample, so only the schema tells a text from a number. */
+    private byte[] payloadOf(String text, ParsedSchema schema, Binding binding) {
+        if (!isKey || text.startsWith("{")) {
+            return schema.fromJson(text, binding.name());
+        }
+        try {
+            return schema.fromJson('"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"', binding.name());
+        } catch (SerializationException e) {
+            return schema.fromJson(text, binding.name());
+        }
     }
 
     /** Returns the name under which the definition of a store records this serde. */

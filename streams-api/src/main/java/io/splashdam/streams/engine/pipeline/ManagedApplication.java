@@ -18,15 +18,19 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.order.ReplayTimes;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.serde.RegistryBinding;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.time.ApplicationClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -151,6 +155,18 @@ public final class ManagedApplication {
     /** See {@link Lifecycle#preview}. */
     public StartPreview preview(Map<String, Integer> plannedPartitions) {
         return lifecycle.preview(plannedPartitions);
+    }
+
+    /**
+     * Returns a function that converts JSON to the keys or the values of an input, if the application reads them with a schema. Throws
+     * an {@link IllegalArgumentException} if the serde has no schema of its own.
+     */
+    public Optional<UnaryOperator<byte[]>> schemaWriter(TopologyOutline outline, String topic, boolean isKey) {
+        RegistryBinding registry = lifecycle.context().settings().serdes().registry();
+        return outline.schemaSerde(topic, isKey)
+                .map(serde -> RegistrySerde.of(registry.bind(
+                        serde, isKey ? RegistryBinding.Role.OUTPUT_KEY : RegistryBinding.Role.OUTPUT_VALUE)))
+                .map(serde -> serde.jsonWriter(topic));
     }
 
     /** See {@link Lifecycle#rescale}. */

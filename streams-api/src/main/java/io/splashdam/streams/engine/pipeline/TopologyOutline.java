@@ -17,6 +17,7 @@ import io.splashdam.streams.engine.plan.TaskLimit;
 import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.InheritedSerde;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.task.TaskOrder;
@@ -37,6 +38,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -335,6 +337,22 @@ public final class TopologyOutline {
                 followKeys(subTopology, node, topic, byNode, byStore);
             }
         }
+    }
+
+    /** Returns true if the keys or the values of an input are read by a serde of {@code splashdam-schemas}. */
+    public boolean readsWithSchema(String topic) {
+        return schemaSerde(topic, true).or(() -> schemaSerde(topic, false)).isPresent();
+    }
+
+    Optional<Serde<?>> schemaSerde(String topic, boolean isKey) {
+        return Stream.concat(sources(), globalSources())
+                .filter(source -> source.topics().contains(topic))
+                .<Serde<?>>flatMap(source -> {
+                    Serde<?> own = isKey ? source.keySerde() : source.valueSerde();
+                    return Stream.ofNullable(own != null ? own : defaultSerde(isKey));
+                })
+                .filter(serde -> RegistrySerde.of(serde) != null)
+                .findFirst();
     }
 
     /** Returns the format of each node that reads the values of an input. */

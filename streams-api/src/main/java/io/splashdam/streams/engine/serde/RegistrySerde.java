@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,12 @@ public record RegistrySerde(Object serde) {
             return "{\"key\":" + key + ",\"start\":" + window.getLong() + end + "}";
         }
         return String.valueOf(call("toJson", (Object) bytes));
+    }
+
+    /** Returns a function that converts JSON to the bytes of a topic. The serde must be bound. */
+    @SuppressWarnings("unchecked")
+    public UnaryOperator<byte[]> jsonWriter(String topic) {
+        return (UnaryOperator<byte[]>) Objects.requireNonNull(call("jsonWriter", topic));
     }
 
     String formatName() {
