@@ -107,7 +107,8 @@ public final class ClientTopics implements Topics, AutoCloseable {
 
     private Config config(String topic) {
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        return await(admin().describeConfigs(List.of(resource)).values().get(resource));
+        return Objects.requireNonNull(
+                await(admin().describeConfigs(List.of(resource)).all()).get(resource));
     }
 
     /** Leaves the durability to the defaults of the brokers. Returns when they know the topic. */

@@ -9,6 +9,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -57,8 +58,13 @@ public final class RestApi {
             Predicate<Response> isTemporary,
             Function<JsonNode, String> message) {}
 
-    /** Holds the status and the body of a response. */
-    public record Response(int statusCode, String body) {}
+    /** Holds the status, the headers and the body of a response. */
+    public record Response(int statusCode, HttpHeaders headers, String body) {
+        /** Creates a response without headers. */
+        public Response(int statusCode, String body) {
+            this(statusCode, HttpHeaders.of(Map.of(), (name, value) -> true), body);
+        }
+    }
 
     /** Sends one request, whose body is JSON or null. */
     public interface Transport {
@@ -161,7 +167,7 @@ public final class RestApi {
                 authorization = token == null ? login() : "Bearer " + token;
                 return once(http, method, path, body);
             }
-            return new Response(response.statusCode(), response.body());
+            return new Response(response.statusCode(), response.headers(), response.body());
         } catch (ConnectException e) {
             throw new CommandFailure(
                     ExitCode.UNREACHABLE,

@@ -260,6 +260,11 @@ public final class AvroSchema implements ParsedSchema {
         return AvroFromJson.convert(schema, json);
     }
 
+    @Override
+    public byte[] fromCells(String json, @Nullable String message) {
+        return fromJson(AvroCells.typed(schema, json), message);
+    }
+
     /** Avro walks the schema once for each named type, and resolves a name before its definition by recursion. */
     private static final class LimitedContext extends ParseContext {
         private static final int MAX_TYPES_TIMES_CHARS = 1_000_000_000;

@@ -87,4 +87,9 @@ public interface ParsedSchema {
      * @throws org.apache.kafka.common.errors.SerializationException if the JSON does not fit; it names the field
      */
     byte[] fromJson(String json, @Nullable String message);
+
+    /** Converts like {@link #fromJson}, but the fields of an object may be texts instead of numbers, as in a row of CSV. */
+    default byte[] fromCells(String json, @Nullable String message) {
+        return fromJson(json, message);
+    }
 }

@@ -188,7 +188,7 @@ public sealed class SchemaSerde<T> implements Serde<T>, Serializer<T>, Deseriali
     /** A key that is not an object has no quotes in a sample, so only the schema tells a text from a number. */
     private byte[] payloadOf(String text, ParsedSchema schema, Binding binding) {
         if (!isKey || text.startsWith("{")) {
-            return schema.fromJson(text, binding.name());
+            return schema.fromCells(text, binding.name());
         }
         try {
             return schema.fromJson('"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"', binding.name());
