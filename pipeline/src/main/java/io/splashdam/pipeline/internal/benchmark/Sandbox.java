@@ -5,6 +5,7 @@ import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import io.splashdam.pipeline.internal.graph.TopicDefinition;
+import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.schemas.client.RegistryClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,6 +102,10 @@ public final class Sandbox {
 
     BenchmarkRequest request() {
         return request;
+    }
+
+    void useSerdesOf(PipelineInstance instance) {
+        inputs.useSerdesOf(instance);
     }
 
     List<Generator> generators() {

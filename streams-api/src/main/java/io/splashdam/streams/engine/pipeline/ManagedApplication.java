@@ -11,15 +11,20 @@ import io.splashdam.streams.engine.app.Lifecycle;
 import io.splashdam.streams.engine.app.StartPreview;
 import io.splashdam.streams.engine.app.Supervision;
 import io.splashdam.streams.engine.changes.Rescaling;
+import io.splashdam.streams.engine.changes.StateReader;
+import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.metrics.InputLags;
 import io.splashdam.streams.engine.order.ReplayTimes;
 import io.splashdam.streams.engine.runtime.StreamThread;
+import io.splashdam.streams.engine.serde.RegistryBinding;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.time.ApplicationClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
@@ -27,6 +32,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -73,11 +79,14 @@ public final class ManagedApplication {
         /** Returns the time until the next attempt. */
         Duration pause();
 
-        /** Says in the log and in the probes that this process waits, until it has entered. */
+        /** Says in the log, in the probes and to the running version that this process waits, until it has entered. */
         void showWait();
 
         /** Returns the text of {@link #showWait}, or an empty text. */
         String waitReason();
+
+        /** Returns true if this process has entered, and a process of another version waits. */
+        boolean hasSuccessor();
 
         /** Returns the number of different hashes of the code among the running processes. It is 0 if that is unknown. */
         int codeCount();
@@ -148,6 +157,18 @@ public final class ManagedApplication {
     /** See {@link Lifecycle#preview}. */
     public StartPreview preview(Map<String, Integer> plannedPartitions) {
         return lifecycle.preview(plannedPartitions);
+    }
+
+    /**
+     * Returns a function that converts JSON to the keys or the values of an input, if the application reads them with a schema. Throws
+     * an {@link IllegalArgumentException} if the serde has no schema of its own.
+     */
+    public Optional<UnaryOperator<byte[]>> schemaWriter(TopologyOutline outline, String topic, boolean isKey) {
+        RegistryBinding registry = lifecycle.context().settings().serdes().registry();
+        return outline.schemaSerde(topic, isKey)
+                .map(serde -> RegistrySerde.of(registry.bind(
+                        serde, isKey ? RegistryBinding.Role.OUTPUT_KEY : RegistryBinding.Role.OUTPUT_VALUE)))
+                .map(serde -> serde.jsonWriter(topic));
     }
 
     /** See {@link Lifecycle#rescale}. */
@@ -237,6 +258,18 @@ public final class ManagedApplication {
         return () -> pauses.entrySet().stream()
                 .allMatch(
                         each -> each.getValue().getCount() == 0 || each.getKey().hasEnded());
+    }
+
+    /** Returns true if a stopped application has left records in its repartition topics, or open calls. */
+    public boolean hasRecordsUnderWay() {
+        var state = new StateReader(logClient(), id());
+        return lifecycle.topology().repartitions().stream().anyMatch(each -> state.hasUnread(each.topic()))
+                || !OpenCallsCheck.stored(id(), logClient()).isEmpty();
+    }
+
+    /** Returns true if another instance runs the application. */
+    public boolean hasOtherInstances() {
+        return logClient().hasInstances(id());
     }
 
     /** Returns the client that has the settings of this application. */

@@ -8,6 +8,7 @@ import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.changes.Announcements;
 import io.splashdam.streams.engine.changes.TopologySummary;
+import io.splashdam.streams.engine.delay.Retrying;
 import io.splashdam.streams.engine.dsl.Graph;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.ChangedKeys;
@@ -17,6 +18,7 @@ import io.splashdam.streams.engine.plan.order.InputWait;
 import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.InheritedSerde;
+import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.task.TaskOrder;
@@ -38,6 +40,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -132,6 +135,13 @@ public final class TopologyOutline {
     /** Returns the topics that are written by name. Repartition topics are no outputs. */
     public Set<String> outputs() {
         return sorted(outputSinks().map(SinkNode::topic));
+    }
+
+    /** Returns the outputs to which retries write their dead letters. */
+    public Set<String> deadLetterTopicsOfRetries() {
+        return sorted(outputSinks()
+                .filter(sink -> sink.name().endsWith(Retrying.NODE_SUFFIX))
+                .map(SinkNode::topic));
     }
 
     /** Returns true if a topic is chosen for each record, so that any topic may be written. */
@@ -341,6 +351,22 @@ public final class TopologyOutline {
                 followKeys(subTopology, node, topic, byNode, byStore);
             }
         }
+    }
+
+    /** Returns true if the keys or the values of an input are read by a serde of {@code splashdam-schemas}. */
+    public boolean readsWithSchema(String topic) {
+        return schemaSerde(topic, true).or(() -> schemaSerde(topic, false)).isPresent();
+    }
+
+    Optional<Serde<?>> schemaSerde(String topic, boolean isKey) {
+        return Stream.concat(sources(), globalSources())
+                .filter(source -> source.topics().contains(topic))
+                .<Serde<?>>flatMap(source -> {
+                    Serde<?> own = isKey ? source.keySerde() : source.valueSerde();
+                    return Stream.ofNullable(own != null ? own : defaultSerde(isKey));
+                })
+                .filter(serde -> RegistrySerde.of(serde) != null)
+                .findFirst();
     }
 
     /** Returns the format of each node that reads the values of an input. */
