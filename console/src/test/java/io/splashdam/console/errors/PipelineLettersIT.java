@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.KafkaProcess;
@@ -40,6 +39,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Repairs a record that has failed behind a repartitioning and a join, without the console of a broker. */
 class PipelineLettersIT {
@@ -233,9 +233,9 @@ class PipelineLettersIT {
         Map<String, String> headers = new HashMap<>();
         letter.get("headers")
                 .forEach(header -> headers.put(
-                        header.get("name").asText(), header.at("/value/text").asText()));
-        assertThat(letter.at("/key/text").asText()).isEqualTo("a");
-        assertThat(letter.at("/value/text").asText()).isEqualToIgnoringWhitespace("{\"shop\":\"a\",\"cents\":-30}");
+                        header.get("name").asString(), header.at("/value/text").asString()));
+        assertThat(letter.at("/key/text").asString()).isEqualTo("a");
+        assertThat(letter.at("/value/text").asString()).isEqualToIgnoringWhitespace("{\"shop\":\"a\",\"cents\":-30}");
         assertThat(headers)
                 .containsEntry("__streams.errors.topic", "orders")
                 .containsEntry("__streams.errors.partition", "1")

@@ -60,7 +60,7 @@ class PartialMatchesIT {
                                     .path("rows")
                                     .path(0)
                                     .path("value")
-                                    .asText())
+                                    .asString())
                             .contains("\"partialMatches\":18,\"waitingFor\":\"passed\",\"earlierEvents\":16")
                             .contains("{\"time\":\"2026-03-02T12:00:17Z\",\"record\":{\"cents\":17,\"ok\":false}}"));
         }

@@ -3,7 +3,6 @@ package io.splashdam.console.streams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
 import io.splashdam.console.Api;
@@ -20,6 +19,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Looks at a pipeline through the console of one of its processes. */
 class SeveralProcessesIT {
@@ -43,7 +43,7 @@ class SeveralProcessesIT {
                     .json()
                     .get("steps")
                     .valueStream()
-                    .filter(step -> step.get("name").asText().equals("filter"))
+                    .filter(step -> step.get("name").asString().equals("filter"))
                     .findAny()
                     .orElseThrow();
         }
@@ -88,12 +88,12 @@ class SeveralProcessesIT {
                 String where = "With 1 of its 2 tasks, this step runs in another process (HTTP at 127.0.0.1:"
                         + other.httpPort + ").";
                 await().atMost(WAIT).untilAsserted(() -> {
-                    assertThat(again.filter().get("elsewhere").asText()).isEqualTo(where);
+                    assertThat(again.filter().get("elsewhere").asString()).isEqualTo(where);
                     assertThat(again.api
                                     .get(STEPS + "records?look=a")
                                     .json()
                                     .get("elsewhere")
-                                    .asText())
+                                    .asString())
                             .isEqualTo(where);
                 });
             }

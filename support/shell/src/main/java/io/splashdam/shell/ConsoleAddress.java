@@ -58,6 +58,6 @@ public class ConsoleAddress {
                 "--console",
                 start,
                 response -> response.statusCode() == UNAVAILABLE,
-                body -> body.path("error").asText());
+                body -> body.path("error").asString(""));
     }
 }

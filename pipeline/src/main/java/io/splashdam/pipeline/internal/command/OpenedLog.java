@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  * @param onClose closes the broker
  */
 record OpenedLog(
-        LogConnection connection, String where, @Nullable Splashdam broker, boolean isSnapshot, Runnable onClose) implements AutoCloseable {
+        LogConnection connection, String where, @Nullable Splashdam broker, boolean isSnapshot, Runnable onClose)
+        implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OpenedLog.class);
 
     /** Opens a log that is only read. If a service uses the data directory, the result is a copy that ends with this object. */
@@ -93,7 +94,11 @@ record OpenedLog(
             Integer port = settings.listen();
             String kafka = port == null || isForPlan ? "" : "kafka=" + splashdam.listen(port) + " ";
             return new OpenedLog(
-                    Embedded.on(splashdam), kafka + "data=" + data + servers(splashdam), splashdam, false, splashdam::close);
+                    Embedded.on(splashdam),
+                    kafka + "data=" + data + servers(splashdam),
+                    splashdam,
+                    false,
+                    splashdam::close);
         } catch (RuntimeException e) {
             splashdam.close();
             throw e;

@@ -3,7 +3,6 @@ package io.splashdam.pipeline.internal.preview;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.internal.preview.Invoices.Rule;
@@ -20,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Uses the command as a program has it, on a data directory whose service is running, and then stopped. */
 @Timeout(120)
@@ -80,9 +80,9 @@ class PreviewCommandIT {
             JsonNode change = Json.read(line);
             lines.add(String.join(
                     " ",
-                    change.get("topic").asText(),
-                    change.get("kind").asText(),
-                    change.get("key").asText(),
+                    change.get("topic").asString(),
+                    change.get("kind").asString(),
+                    change.get("key").asString(),
                     risk(change.get("live")),
                     risk(change.get("candidate"))));
         }
@@ -90,7 +90,7 @@ class PreviewCommandIT {
     }
 
     private static String risk(JsonNode value) throws IOException {
-        return value.isNull() ? "-" : Json.read(value.asText()).path("risk").asText("-");
+        return value.isNull() ? "-" : Json.read(value.asString()).path("risk").asString("-");
     }
 
     private Output preview(Rule rule, String... options) {

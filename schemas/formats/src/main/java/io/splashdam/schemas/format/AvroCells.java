@@ -1,10 +1,10 @@
 package io.splashdam.schemas.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.avro.Schema;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Gives the cells of a row, which are all texts in CSV, the types of the fields of a record. */
 final class AvroCells {
@@ -19,10 +19,10 @@ final class AvroCells {
         }
         for (Schema.Field field : schema.getFields()) {
             JsonNode cell = row.path(field.name());
-            if (cell.isTextual()
+            if (cell.isString()
                     && !takesText(field.schema())
-                    && LITERAL.matcher(cell.asText()).matches()) {
-                row.set(field.name(), Json.readDocument(cell.asText()));
+                    && LITERAL.matcher(cell.asString("")).matches()) {
+                row.set(field.name(), Json.readDocument(cell.asString("")));
             }
         }
         return row.toString();

@@ -65,12 +65,6 @@ final class ReturnedLetters {
         own.clear();
     }
 
-    /** Reads the topic at once. Returns true if letters may wait for the tasks. */
-    boolean mayWait() {
-        Page page = background == null ? Page.NONE : topic.read(last);
-        return page == null || !take(page) || hasWork();
-    }
-
     boolean hasWork() {
         return !own.isEmpty();
     }

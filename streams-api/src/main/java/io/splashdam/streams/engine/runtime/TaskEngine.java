@@ -330,9 +330,9 @@ public final class TaskEngine implements AutoCloseable {
         source.setOutOfRangePolicy(startOffsets.outOfRange(taskExecutor::nowMs, () -> isOutdated = true));
     }
 
-    /** Returns true if a new engine has to continue after a commit, for example because a source topic has been created again. */
+    /** Returns true if a source topic has been created again, so that a new engine has to continue after a commit. */
     boolean isOutdated() {
-        return isOutdated || taskExecutor.hasLettersForWorkers();
+        return isOutdated;
     }
 
     /**

@@ -179,17 +179,12 @@ final class TaskExecutor {
 
     private void replayLetters() {
         letters.poll(nowMs);
-        if (!dispatcher.hasWorkers() && letters.process(nowMs)) {
+        if (letters.process(nowMs)) {
             hasUncommitted = true;
             // The next owner of a task waits for the open transactions with its offsets.
             renewOffsets();
             timeSlice.wakeup();
         }
-    }
-
-    /** Returns true if replayed dead letters wait for an engine without workers. */
-    boolean hasLettersForWorkers() {
-        return letters.hasWork() && dispatcher.hasWorkers();
     }
 
     private void renewOffsetsIfDue() {
