@@ -121,7 +121,7 @@ class PipelineLettersIT {
     }
 
     @Test
-    void aLetterEntersATaskThatAWorkerRuns() throws Exception {
+    void aLetterEntersAStatelessTaskWithSeveralThreads() throws Exception {
         Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n");
         Supplier<PipelineBuilder> program = () -> Pipeline.builder("shop")
                 .source("orders", DataFiles.mirror(orders).as(CsvLines.of("id")))

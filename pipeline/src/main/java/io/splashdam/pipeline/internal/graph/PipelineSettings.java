@@ -190,11 +190,6 @@ public record PipelineSettings(
         return CLIENT_KEY.matcher(key).matches() || isOfRegistry(key);
     }
 
-    /** Returns true if a key is only for the clients of a schema registry. */
-    public static boolean isOfRegistry(String key) {
-        return REGISTRY_KEY.matcher(key).matches();
-    }
-
     /** Returns true if a key is only for the client of a schema registry. */
     public static boolean isOfRegistry(String key) {
         return REGISTRY_KEY.matcher(key).matches();

@@ -411,7 +411,7 @@ public final class KafkaCluster implements LogClient {
     @Override
     public ChangelogReader entries(String topic, int partition) {
         return new KafkaChangelog(
-                settings, admin, topic, partition, new Config(List.of()), InstantSource.system(), false);
+                settings, admin, shared, topic, partition, new Config(List.of()), InstantSource.system(), false);
     }
 
     @Override
