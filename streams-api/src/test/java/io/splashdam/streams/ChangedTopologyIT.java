@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -312,6 +313,32 @@ class ChangedTopologyIT {
         run(2, bursts(4), "late.records.wait.ms", 0, "state.changes.allow", proposed("state.changes.allow", refusal));
 
         assertThat(results).containsExactly(Map.entry("burst", 4));
+    }
+
+    private Consumer<StreamsBuilder> bursts(Predicate<String> condition) {
+        var pattern = io.splashdam.streams.pattern.Pattern.begin("any", condition)
+                .times(3)
+                .within(Duration.ofDays(1));
+        return builder -> filtered(builder, 0)
+                .groupByKey()
+                .match(pattern, match -> String.join(" ", match.all()), Timed.as("bursts"))
+                .foreach((key, events) -> results.put(events, key));
+    }
+
+    @Test
+    void aKeptEventOnWhichAnEditedConditionFailsIsSkippedInsteadOfTheLaterRecords() throws Exception {
+        rig.lines.writeByKey("in", "k", "NA");
+        run(1, bursts(value -> true), "late.records.wait.ms", 0);
+
+        run(
+                2,
+                bursts(value -> Integer.parseInt(value) > 0),
+                "late.records.wait.ms",
+                0,
+                "processing.exception.handler",
+                "continue");
+
+        assertThat(results).containsExactly(Map.entry("2 2 2", "k"));
     }
 
     @Test

@@ -16,10 +16,13 @@ import io.splashdam.streams.pattern.PatternBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -159,6 +162,77 @@ class PatternsTest {
         pipe("a0 b1");
 
         assertThat(results()).containsExactly("[a0] at 1");
+    }
+
+    @Test
+    void anEventThatTheReaderOfAMatchChangesIsUnchangedInOtherMatches() {
+        var pair = Pattern.<Basket>begin("any", basket -> true).times(2).within(ofMinutes(10));
+        start(builder.withTypes(Basket.class).stream("in", Consumed.with(TEXT, TEXT))
+                .mapValues(item -> new Basket(new ArrayList<>(List.of(item))))
+                .groupByKey()
+                .match(pair.overlapping(), match -> {
+                    match.last().items().addAll(0, match.first().items());
+                    return match.last().items().toString();
+                }));
+        pipe("a0 b1 c2");
+
+        assertThat(results()).containsExactly("[a0, b1] at 1", "[b1, c2] at 2");
+    }
+
+    @Test
+    void aLateEventCanCompleteAMatchOfAKeyAtItsLimit() {
+        start(GUESSED.withLimit(4));
+        pipe("f0 f1 f2 f4 p3");
+
+        assertThat(results()).containsExactly("{failed=[f0, f1, f2], passed=[p3]} at 3");
+    }
+
+    @Test
+    void theLimitCountsTheEventsOfEachPartialMatchAfterALateEventToo() {
+        start(failed().oneOrMore()
+                .followedBy("passed", (event, match) -> event.startsWith("p"))
+                .within(ofMinutes(10))
+                .withLimit(6));
+        pipe("f0 f1 f3");
+
+        assertThatThrownBy(() -> pipe("f2")).rootCause().hasMessageContaining("more than 6 events");
+    }
+
+    @Test
+    void aLateEventRewritesOnlyTheEventsAfterIt() {
+        start(input().match(
+                        failed().oneOrMore().followedBy("passed", is("p")).within(ofMinutes(10)),
+                        match -> match.all("failed").stream()
+                                        .map(String::length)
+                                        .distinct()
+                                        .toList() + " of " + match.all().size(),
+                        Timed.as("rule")));
+        var in = driver.createInputTopic("in", TEXT.serializer(), TEXT.serializer());
+        pipe("f0 f5");
+        for (int event = 0; event < 300; event++) {
+            in.pipeInput("key", "f" + "-".repeat(100), NOON.plusMillis(event));
+        }
+        pipe("p6");
+
+        assertThat(results()).containsExactly("[2, 101] of 303 at 6");
+        assertThat(changelogBytes()).isLessThan(300 * 2_000);
+        assertThatNothingIsStored();
+    }
+
+    @Test
+    void shuffledEventsOfALongMatchAreStoredInTheOrderOfTheirTimes() {
+        start(input().match(
+                        failed().oneOrMore().followedBy("passed", is("p")).within(ofMinutes(100)),
+                        match -> String.join(" ", match.all("failed")),
+                        Timed.as("rule")));
+        List<String> events =
+                IntStream.range(0, 100).mapToObj(minute -> "f" + minute).toList();
+        List<String> shuffled = new ArrayList<>(events.subList(0, 99));
+        Collections.shuffle(shuffled, new Random(1));
+        pipe("f99 " + String.join(" ", shuffled) + " p100");
+
+        assertThat(results()).containsExactly(String.join(" ", events) + " at 100");
+        assertThatNothingIsStored();
     }
 
     /** Unlike a pattern, {@code notFollowedBy} counts a follower that has the same time and was read first. */

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,20 @@ final class TakenEvents implements Match<Object> {
         this.first = Objects.requireNonNullElse(earlier.first, last);
         this.last = last;
         this.earlier = earlier;
+    }
+
+    TakenEvents withValues(UnaryOperator<Object> mapper) {
+        List<TakenEvents> backwards = new ArrayList<>(count);
+        for (TakenEvents each = this; each.earlier != null; each = each.earlier) {
+            backwards.add(each);
+        }
+        TakenEvents mapped = new TakenEvents(names);
+        for (TakenEvents each : backwards.reversed()) {
+            Event event = present(each.last);
+            mapped = new TakenEvents(
+                    mapped, each.step, new Event(event.number, event.timeMs, mapper.apply(event.value())));
+        }
+        return mapped;
     }
 
     long lastNumber() {

@@ -47,7 +47,7 @@ final class EventLog {
         this.key = key;
     }
 
-    /** Continues an empty log with a stored state, and returns its events from {@link #first}. */
+    /** Continues an empty log with a stored state, and returns its events like {@link #read}. */
     List<KeptEvent> open(MatchState state) {
         first = state.first();
         firstRecent = state.firstRecent();
@@ -99,13 +99,19 @@ final class EventLog {
         blockBytes += blocks.getLast().valueBytes;
     }
 
-    /** Replaces all events. The first one keeps its number. */
-    void replace(List<KeptEvent> events) {
-        long number = first;
-        removeBefore(next());
-        first = number;
-        firstRecent = number;
-        events.forEach(this::append);
+    /**
+     * Replaces all events. The first one keeps its number.
+     *
+     * @param unchanged how many events at the beginning are the same as before. Their blocks are not written again
+     */
+    void replace(List<KeptEvent> events, int unchanged) {
+        while (!blocks.isEmpty() && blocks.getLast().end > first + unchanged) {
+            delete(blocks.removeLast());
+        }
+        firstRecent = blocks.isEmpty() ? first : blocks.getLast().end;
+        recent.clear();
+        events.subList((int) (firstRecent - first), events.size()).forEach(this::append);
+        lastMs = events.isEmpty() ? 0 : events.getLast().timestampMs();
     }
 
     /** Removes the events that a matcher no longer needs, and writes the state of the key. */
@@ -132,14 +138,17 @@ final class EventLog {
     private void removeBefore(long number) {
         first = number;
         while (!blocks.isEmpty() && blocks.getFirst().end <= number) {
-            Block block = blocks.removeFirst();
-            stores.blocks.delete(blockKey(block.first));
-            blockBytes -= block.valueBytes;
+            delete(blocks.removeFirst());
         }
         if (number > firstRecent) {
             recent.subList(0, (int) (number - firstRecent)).clear();
             firstRecent = number;
         }
+    }
+
+    private void delete(Block block) {
+        stores.blocks.delete(blockKey(block.first));
+        blockBytes -= block.valueBytes;
     }
 
     private byte[] blockKey(long number) {

@@ -9,7 +9,6 @@ import io.splashdam.streams.engine.matcher.KeyMatcher;
 import io.splashdam.streams.engine.matcher.Move;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.timer.KeyCall;
 import io.splashdam.streams.engine.timer.KeyFunction;
 import io.splashdam.streams.engine.timer.KeyTimers.Timer;
@@ -34,22 +33,19 @@ public final class MatchFunction implements KeyFunction {
     private static final String CLEANUP = "cleanup";
 
     private final Pattern<Object> pattern;
-    private final Automaton automaton;
-    private final boolean reportsIncomplete;
-    private final Codec<?> values;
-    private final boolean keepsObjects;
-    private final EventLog.Stores stores;
+    private final EventValues values;
+    private final Replays replays;
+    private final KeyLoader loader;
     private final OpenKeys cache;
 
     public MatchFunction(
             Pattern<Object> pattern, boolean reportsIncomplete, OperatorContext context, TimerOperator.Config config) {
         this.pattern = pattern;
-        this.automaton = new Automaton(pattern);
-        this.reportsIncomplete = reportsIncomplete;
-        this.values = context.storeValueCodec(config.queueStore());
-        this.keepsObjects = values.whyConverted() == null;
         RawStore states = context.store(config.stateStore());
-        this.stores = new EventLog.Stores(states, context.store(blockStore(config)), new ByteSink(256));
+        var stores = new EventLog.Stores(states, context.store(blockStore(config)), new ByteSink(256));
+        this.values = new EventValues(context.storeValueCodec(config.queueStore()), stores.buffer());
+        this.replays = new Replays(new Automaton(pattern), reportsIncomplete, values);
+        this.loader = new KeyLoader(context, context.storeKeyCodec(config.stateStore()), stores, replays);
         this.cache = new OpenKeys(states.limitOfDerivedCache());
     }
 
@@ -63,11 +59,11 @@ public final class MatchFunction implements KeyFunction {
         long timeMs = call.eventTime().toEpochMilli();
         boolean isKept = true;
         if (key.log.size() > 0 && timeMs < key.log.lastMs()) {
-            insert(new KeptEvent(true, timeMs, value.toArray(values, stores.buffer())), key, call);
+            insert(values.toKeep(value, timeMs), key, call);
         } else {
             isKept = append(value, timeMs, key, call);
         }
-        key.matcher.report(timeMs - 1, call::emit);
+        key.matcher.report(timeMs - 1, findingsTo(call));
         if (isKept || (key.log.size() > 0 && key.log.first() != key.matcher.firstNeeded())) {
             save(key, call);
         }
@@ -84,33 +80,47 @@ public final class MatchFunction implements KeyFunction {
         if (move.exceeds(pattern.limit())) {
             throw limitExceeded();
         }
-        KeptEvent kept = new KeptEvent(true, timeMs, value.toArray(values, stores.buffer()));
-        if (!keepsObjects || !values.canKeep(object)) {
-            event.replaceValue(valueOf(kept));
+        KeptEvent kept = values.toKeep(value, timeMs);
+        if (!values.canShare(object)) {
+            event.replaceValue(values.valueOf(kept));
         }
-        key.matcher.apply(move, call::emit);
+        key.matcher.apply(move, findingsTo(call));
         key.log.append(kept);
         return true;
     }
 
     /** Puts a late event at its place among the kept ones, and matches all of them again. No reported match is repeated. */
     private void insert(KeptEvent late, OpenKey key, KeyCall call) {
-        if (key.log.size() >= pattern.limit()) {
-            throw limitExceeded();
-        }
         long first = key.log.first();
         List<KeptEvent> events = key.log.read();
-        for (long number : key.matcher.reportedBeginnings()) {
-            KeptEvent reported = events.get((int) (number - first));
-            events.set((int) (number - first), new KeptEvent(false, reported.timestampMs(), reported.value()));
-        }
         int index = (int) events.stream()
                 .filter(each -> each.timestampMs() <= late.timestampMs())
                 .count();
+        int unchanged = index;
+        for (long number : key.matcher.reportedBeginnings()) {
+            int at = (int) (number - first);
+            KeptEvent reported = events.get(at);
+            events.set(at, new KeptEvent(false, reported.timestampMs(), reported.value()));
+            unchanged = Math.min(unchanged, at);
+        }
         events.add(index, late);
         long incompleteUpTo = key.matcher.incompleteUpTo();
-        key.matcher = replay(events, first, incompleteUpTo + (incompleteUpTo >= first + index ? 1 : 0), call::emit);
-        key.log.replace(events);
+        KeyMatcher matcher =
+                replays.of(events, first, incompleteUpTo + (incompleteUpTo >= first + index ? 1 : 0), findingsTo(call));
+        matcher.report(late.timestampMs() - 1, findingsTo(call));
+        boolean endsOldest =
+                matcher.firstNeeded() == KeyMatcher.NONE || matcher.firstNeeded() > first + (index == 0 ? 1 : 0);
+        if (!endsOldest && Math.max(events.size(), matcher.heldEvents()) > pattern.limit()) {
+            throw limitExceeded();
+        }
+        key.matcher = matcher;
+        key.log.replace(events, unchanged);
+    }
+
+    /** The events of an overlapping or incomplete match may belong to other matches too, so its readers get copies. */
+    private Consumer<Finding> findingsTo(KeyCall call) {
+        return finding -> call.emit(
+                pattern.isOverlapping() || !finding.isComplete() ? finding.withValues(values::detach) : finding);
     }
 
     private IllegalStateException limitExceeded() {
@@ -121,43 +131,20 @@ public final class MatchFunction implements KeyFunction {
     @Override
     public void onTimer(Timer timer, KeyCall call) {
         OpenKey key = open(call);
-        key.matcher.report(timer.time().toEpochMilli(), call::emit);
+        key.matcher.report(timer.time().toEpochMilli(), findingsTo(call));
         save(key, call);
     }
 
     private OpenKey open(KeyCall call) {
-        byte[] bytes = call.keyBytes();
-        OpenKey.Id id = new OpenKey.Id(bytes);
+        OpenKey.Id id = new OpenKey.Id(call.keyBytes());
         if (cache.get(id) instanceof OpenKey cached) {
             return cached;
         }
-        EventLog log = new EventLog(stores, bytes);
-        int slot = stores.states().slot(bytes, 0, bytes.length);
-        stores.states().load();
-        if (!(stores.states().copyOfValue(slot) instanceof byte[] stored)) {
-            return new OpenKey(id, log, new KeyMatcher(automaton, reportsIncomplete, KeyMatcher.NONE));
+        OpenKey key = loader.load(id);
+        if (key.log.size() > 0) {
+            cache.addLoaded(key);
         }
-        MatchState state = MatchState.read(stored);
-        OpenKey key =
-                new OpenKey(id, log, replay(log.open(state), state.first(), state.incompleteUpTo(), reported -> {}));
-        cache.addLoaded(key);
         return key;
-    }
-
-    private KeyMatcher replay(List<KeptEvent> events, long first, long incompleteUpTo, Consumer<Finding> findings) {
-        KeyMatcher matcher = new KeyMatcher(automaton, reportsIncomplete, incompleteUpTo);
-        long number = first;
-        for (KeptEvent kept : events) {
-            Event event = new Event(number++, kept.timestampMs(), valueOf(kept));
-            if (matcher.plan(event, kept.mayBegin()) instanceof Move move) {
-                matcher.apply(move, findings);
-            }
-        }
-        return matcher;
-    }
-
-    private Object valueOf(KeptEvent event) {
-        return Objects.requireNonNull(Field.of(event.value(), values).get());
     }
 
     private void save(OpenKey key, KeyCall call) {
