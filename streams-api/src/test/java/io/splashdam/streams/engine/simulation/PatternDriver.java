@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
@@ -27,6 +28,16 @@ public final class PatternDriver {
     /** Returns the results of each key. Without a cache, most records build the partial matches of their key again. */
     public static List<List<Timed>> results(
             Pattern<String> pattern, List<List<Timed>> ofKeys, boolean withIncomplete, boolean isCached) {
+        return results(pattern, ofKeys, withIncomplete, isCached, Timed::timeMs);
+    }
+
+    /** @param arrivalMs gives the order in which the events are read */
+    static List<List<Timed>> results(
+            Pattern<String> pattern,
+            List<List<Timed>> ofKeys,
+            boolean withIncomplete,
+            boolean isCached,
+            ToLongFunction<Timed> arrivalMs) {
         StreamsBuilder builder = new StreamsBuilder();
         texts(builder.stream("in", Consumed.with(TEXT, TEXT)).groupByKey().match(pattern), withIncomplete)
                 .to("out", Produced.with(TEXT, TEXT));
@@ -39,7 +50,7 @@ public final class PatternDriver {
             IntStream.range(0, ofKeys.size())
                     .boxed()
                     .flatMap(key -> ofKeys.get(key).stream().map(event -> Map.entry(key.toString(), event)))
-                    .sorted(Comparator.comparingLong(each -> each.getValue().timeMs()))
+                    .sorted(Comparator.comparingLong(each -> arrivalMs.applyAsLong(each.getValue())))
                     .forEach(each -> in.pipeInput(
                             each.getKey(),
                             each.getValue().value(),

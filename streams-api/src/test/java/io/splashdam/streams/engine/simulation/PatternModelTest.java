@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,10 +33,43 @@ class PatternModelTest {
     }
 
     @Test
+    void theResultsOfLateEventsDoNotDependOnTheCache() {
+        compareLateEvents(4);
+    }
+
+    @Test
     @Tag("soak")
     void manyPatternsHaveTheMatchesOfTheModel() {
         compareMatcher(Soak.size(300_000));
         compareOperator(Soak.size(5_000));
+    }
+
+    @Test
+    @Tag("soak")
+    void theResultsOfManyLateEventsDoNotDependOnTheCache() {
+        compareLateEvents(Soak.size(2_000));
+    }
+
+    private static void compareLateEvents(int seeds) {
+        int results = 0;
+        for (int seed = 0; seed < seeds; seed++) {
+            Random random = new Random(new SplittableRandom(seed).nextLong());
+            RandomPatterns patterns = RandomPatterns.of(random);
+            Pattern<String> pattern = patterns.pattern(random.nextInt(60));
+            List<List<Timed>> ofKeys =
+                    Stream.generate(() -> patterns.events(50)).limit(3).toList();
+            boolean withIncomplete = random.nextBoolean();
+            ToLongFunction<Timed> arrivalMs =
+                    event -> event.timeMs() + new SplittableRandom(event.hashCode()).nextInt(20);
+
+            List<List<Timed>> cached = PatternDriver.results(pattern, ofKeys, withIncomplete, true, arrivalMs);
+
+            assertThat(PatternDriver.results(pattern, ofKeys, withIncomplete, false, arrivalMs))
+                    .as("seed %d: %s", seed, pattern)
+                    .isEqualTo(cached);
+            results += cached.stream().mapToInt(List::size).sum();
+        }
+        assertThat(results).isGreaterThan(seeds);
     }
 
     private static void compareMatcher(int seeds) {
