@@ -18,8 +18,10 @@ import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.PlaceholderResolutionException;
 
 /** Combines the application's pipeline with its settings, and chooses its log. It opens nothing by itself. */
 final class ConfiguredPipeline {
@@ -30,7 +32,8 @@ final class ConfiguredPipeline {
     /** The name of a broker that the application has declared itself. */
     private final @Nullable String ownBroker;
 
-    ConfiguredPipeline(PipelineBuilder builder, SplashdamProperties settings, ListableBeanFactory beans) {
+    ConfiguredPipeline(
+            PipelineBuilder builder, SplashdamProperties settings, ListableBeanFactory beans, Environment environment) {
         this.beans = beans;
         this.settings = settings;
         this.ownBroker = Stream.of(beans.getBeanNamesForType(Splashdam.class))
@@ -38,6 +41,15 @@ final class ConfiguredPipeline {
                 .findFirst()
                 .orElse(null);
         this.program = keys().applyTo(builder.unwrap(Program.class), mainClass());
+        if (!namesLog()) {
+            UndeclaredBroker.expectPlausible(settings, beans.getBean(KafkaProperties.class), environment);
+        }
+    }
+
+    private boolean namesLog() {
+        return ownBroker != null
+                || program.keys().containsKey("bootstrap")
+                || program.keys().containsKey("embedded");
     }
 
     private PipelineKeys keys() {
@@ -67,8 +79,12 @@ final class ConfiguredPipeline {
             options.add("--recalculate");
         }
         try {
-            return HostedService.open(
+            HostedService service = HostedService.open(
                     program, options, ownBroker == null ? null : beans.getBean(ownBroker, Splashdam.class));
+            if (!namesLog() && service.broker() != null) {
+                UndeclaredBroker.warn();
+            }
+            return service;
         } catch (CommandFailure e) {
             throw new PipelineFailure(e);
         }
@@ -95,12 +111,21 @@ final class ConfiguredPipeline {
             if (source instanceof EnumerablePropertySource<?> listed) {
                 for (String name : listed.getPropertyNames()) {
                     String value = String.valueOf(listed.getProperty(name));
-                    all.putIfAbsent(name, environment.resolvePlaceholders(value));
+                    all.putIfAbsent(name, resolved(value, environment));
                 }
             }
         }
         // This variable is the working directory, and not a password.
         all.keySet().removeAll(List.of("PWD", "OLDPWD"));
         return new Secrets().add(all).add(program.keys());
+    }
+
+    private static String resolved(String value, Environment environment) {
+        try {
+            return environment.resolvePlaceholders(value);
+        } catch (PlaceholderResolutionException e) {
+            // A variable that refers to itself must not stop an application that does not use it.
+            return value;
+        }
     }
 }

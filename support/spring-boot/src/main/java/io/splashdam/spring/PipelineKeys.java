@@ -11,6 +11,7 @@ import org.springframework.boot.kafka.autoconfigure.KafkaConfigBuilder;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.util.StringUtils;
 
 /**
  * Converts Spring's settings to the keys of a pipeline. The builder's keys take precedence over {@code spring.kafka.*}, except for
@@ -45,7 +46,7 @@ record PipelineKeys(Map<String, String> defaults, Map<String, String> overrides)
     /** Returns the keys for a broker that the pipeline opens. */
     static PipelineKeys ofEmbedded(SplashdamProperties own, KafkaProperties kafka) {
         Map<String, String> defaults = new HashMap<>();
-        if (kafka.getProperties().containsKey(REGISTRY_URL) || own.schemaRegistryUrl() != null) {
+        if (kafka.getProperties().containsKey(REGISTRY_URL) || StringUtils.hasText(own.schemaRegistryUrl())) {
             defaults.putAll(kafka.getProperties());
             defaults.keySet().removeIf(key -> !PipelineSettings.isOfRegistry(key));
         } else {
@@ -71,12 +72,14 @@ record PipelineKeys(Map<String, String> defaults, Map<String, String> overrides)
         put(keys, "state.dir", own.stateDir());
         put(keys, "keep.input", own.keepInput());
         put(keys, REGISTRY_URL, own.schemaRegistryUrl());
-        put(keys, "console", own.console());
+        // YAML reads an unquoted off as false.
+        put(keys, "console", "false".equals(own.console()) ? "off" : own.console());
         return keys;
     }
 
+    /** An empty value counts as missing, as after <code>${DATA:}</code>. It would mean the working directory. */
     private static void put(Map<String, String> keys, String key, @Nullable Object value) {
-        if (value != null) {
+        if (value != null && !value.toString().isBlank()) {
             keys.put(key, value.toString());
         }
     }

@@ -61,8 +61,11 @@ public final class SplashdamAutoConfiguration {
 
         @Bean
         ConfiguredPipeline splashdamConfiguredPipeline(
-                PipelineBuilder builder, SplashdamProperties settings, ListableBeanFactory beans) {
-            return new ConfiguredPipeline(builder, settings, beans);
+                PipelineBuilder builder,
+                SplashdamProperties settings,
+                ListableBeanFactory beans,
+                ConfigurableEnvironment environment) {
+            return new ConfiguredPipeline(builder, settings, beans, environment);
         }
 
         @Bean
