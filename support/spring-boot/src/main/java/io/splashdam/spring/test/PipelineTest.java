@@ -35,6 +35,12 @@ public @interface PipelineTest {
     /** Sets the number of partitions of each of these topics. */
     int partitions() default 1;
 
+    /**
+     * Permits a bean of {@code Database} that is not in memory. Set it only if the test's settings name a database for tests, because
+     * sinks write their rows and their offsets there, and sources advance their replication slots.
+     */
+    boolean externalDatabase() default false;
+
     /** Adds settings of the application, each in the format {@code key=value}. */
     @AliasFor(annotation = SpringBootTest.class)
     String[] properties() default {};

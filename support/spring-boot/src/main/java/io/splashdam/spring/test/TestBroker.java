@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.boot.kafka.autoconfigure.KafkaConnectionDetails;
@@ -16,7 +17,7 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.util.FileSystemUtils;
 
 /** Opens a broker before a test's context starts, and points all settings at it. Equal values let Spring reuse the context. */
-record TestBroker(List<String> topics, int partitions) implements ContextCustomizer {
+record TestBroker(List<String> topics, int partitions, boolean permitsExternalDatabase) implements ContextCustomizer {
     /** Hides the address and the security of the application's real cluster. */
     private record Connection(String address) implements KafkaConnectionDetails {
         @Override
@@ -48,14 +49,29 @@ record TestBroker(List<String> topics, int partitions) implements ContextCustomi
                 KafkaConnectionDetails.class,
                 () -> connection,
                 bean -> bean.setPrimary(true));
-        Map<String, Object> settings = Map.of(
-                "spring.kafka.bootstrap-servers", connection.address(),
-                "spring.kafka.properties.schema.registry.url", broker.schemaRegistryUrl(),
-                "splashdam.schema-registry-url", broker.schemaRegistryUrl(),
-                "splashdam.state-dir", state.toString(),
-                "splashdam.console", "off",
-                "splashdam.exit-on-failure", "false");
+        if (!permitsExternalDatabase) {
+            beans.getBeanFactory().addBeanPostProcessor(new DatabaseGuard());
+        }
+        Map<String, Object> settings = ofClients(connection.address(), broker.schemaRegistryUrl());
+        settings.put("splashdam.schema-registry-url", broker.schemaRegistryUrl());
+        settings.put("splashdam.state-dir", state.toString());
+        settings.put("splashdam.console", "off");
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("splashdamTest", settings));
+        new NoExit().customizeContext(context, configuration);
+    }
+
+    /** Each kind of client can have its own addresses, and the application's own factories read them without the {@link Connection}. */
+    private static Map<String, Object> ofClients(String address, String registryUrl) {
+        Map<String, Object> settings = new HashMap<>();
+        for (String client : List.of("", "consumer.", "producer.", "streams.")) {
+            String prefix = "spring.kafka." + client;
+            settings.put(prefix + "bootstrap-servers", address);
+            settings.put(prefix + "security.protocol", "PLAINTEXT");
+            settings.put(prefix + "properties.bootstrap.servers", address);
+            settings.put(prefix + "properties.security.protocol", "PLAINTEXT");
+            settings.put(prefix + "properties.schema.registry.url", registryUrl);
+        }
+        return settings;
     }
 
     private static Path temporaryDirectory() {
