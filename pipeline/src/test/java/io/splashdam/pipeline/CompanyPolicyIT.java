@@ -103,6 +103,33 @@ class CompanyPolicyIT {
         }
     }
 
+    @Test
+    void theRowsOfAGlobalTableNeverExpire() throws Exception {
+        try (Pipeline onlyTable = lookup("capped3").build(connection())) {
+            onlyTable.run();
+        }
+        assertThat(settings("capped3-shops")).containsEntry("cleanup.policy", "compact");
+
+        // The sink needs each record, so the topic cannot be compacted.
+        try (Pipeline withSink = lookup("capped4")
+                .sink("capped4-shops", _ -> (records, offsets) -> {})
+                .build(connection())) {
+            assertThatThrownBy(withSink::run).hasMessageContainingAll("capped4-shops", "Ask the platform team");
+        }
+    }
+
+    private static PipelineBuilder lookup(String id) {
+        return Pipeline.builder(id)
+                .set("state.dir", directory.resolve("state"))
+                .topic(id + "-shops", 1)
+                .application(
+                        "lookup",
+                        builder -> builder.globalTable(
+                                id + "-shops",
+                                Consumed.with(Serdes.String(), Serdes.String()),
+                                Materialized.as("shops")));
+    }
+
     private static PipelineBuilder shop(String id) {
         return Pipeline.builder(id)
                 .set("state.dir", directory.resolve("state"))

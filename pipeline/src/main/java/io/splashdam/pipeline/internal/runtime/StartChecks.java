@@ -12,7 +12,6 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import io.splashdam.streams.engine.plan.StartFailure;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,11 +143,9 @@ public final class StartChecks {
         kept.beforeCreating(missing, System.currentTimeMillis());
         for (TopicDefinition topic : missing) {
             Map<String, String> settings = kept.brokers().forNewTopic(LogClient.forEventTimes(topic.settings()));
-            Map<String, String> declared = new HashMap<>(settings);
-            declared.keySet()
-                    .retainAll(new TopicRetention(parts).declared(topic.name()).keySet());
+            Map<String, String> required = new TopicRetention(parts).required(topic.name(), settings);
             Map<String, String> granted =
-                    logClient.createTopicIfAbsent(topic.name(), topic.partitions(), settings, declared);
+                    logClient.createTopicIfAbsent(topic.name(), topic.partitions(), settings, required);
             kept.afterCreating(topic.name(), settings, granted);
             if (kept.brokers().shortensHistory(topic.settings())) {
                 log.warn(

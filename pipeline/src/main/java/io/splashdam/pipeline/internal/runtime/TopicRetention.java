@@ -126,6 +126,16 @@ public final class TopicRetention {
         return declared;
     }
 
+    /** Returns those settings of a new topic that the policy of a cluster must not replace. A shorter retention would remove rows of a store. */
+    Map<String, String> required(String topic, Map<String, String> wanted) {
+        Map<String, String> required = new HashMap<>(wanted);
+        required.keySet().retainAll(declared(topic).keySet());
+        if (restoresStore(topic) && UNLIMITED.equals(wanted.get(RETENTION_MS))) {
+            required.put(RETENTION_MS, UNLIMITED);
+        }
+        return required;
+    }
+
     private Map<String, String> defaultsOfSources(String topic) {
         boolean isCompacted = parts.connectors().stream()
                 .anyMatch(each -> each.has(Trait.COMPACTED) && each.topic().equals(topic));
@@ -134,9 +144,12 @@ public final class TopicRetention {
 
     /** Returns true if a topic has to keep the last row of each key. */
     private boolean isTable(String topic, Map<String, String> declared) {
+        return restoresStore(topic) || (!hasRetention(declared) && paths.isTable(topic));
+    }
+
+    private boolean restoresStore(String topic) {
         return parts.applications().stream()
-                        .anyMatch(each -> each.outline().restoredInputs().contains(topic))
-                || (!hasRetention(declared) && paths.isTable(topic));
+                .anyMatch(each -> each.outline().restoredInputs().contains(topic));
     }
 
     private static boolean hasRetention(Map<String, String> declared) {

@@ -38,6 +38,8 @@ final class PermittedSettings {
             "a recalculation lacks the versions of rows that are older",
             EventTimeTopics.AFTER_MAX_MS,
             "a record whose event time is further in the future is refused",
+            TIMESTAMP_TYPE,
+            "results are wrong if the brokers use LogAppendTime, which this client may not check",
             "delete.retention.ms",
             "a store that has been stopped for longer is restored from the beginning",
             "max.message.bytes",

@@ -80,5 +80,10 @@ class PermittedSettingsTest {
         assertThat(find(wanted, Map.of(), Map::isEmpty)).isEqualTo(new Result(Map.of(), List.of()));
         defaults.put(TIMESTAMPS, "LogAppendTime");
         assertThat(find(wanted, Map.of(), Map::isEmpty)).isNull();
+        defaults.clear();
+        assertThat(find(wanted, Map.of(), Map::isEmpty).costs())
+                .singleElement()
+                .asString()
+                .contains("LogAppendTime");
     }
 }
