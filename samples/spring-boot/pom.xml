@@ -28,17 +28,23 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId><version>${starter.boot.version}</version>
-        <executions>
-          <execution>
-            <goals><goal>repackage</goal></goals>
-            <configuration><finalName>fraud</finalName><classifier>service</classifier><attach>false</attach></configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
+  <profiles>
+    <profile>
+      <!-- The executable jar is large, and only the long tests run it. A project of your own needs no profile around this plugin. -->
+      <id>soak</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.springframework.boot</groupId><artifactId>spring-boot-maven-plugin</artifactId><version>${starter.boot.version}</version>
+            <executions>
+              <execution>
+                <goals><goal>repackage</goal></goals>
+                <configuration><finalName>fraud</finalName><classifier>service</classifier><attach>false</attach></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs three chained applications on a cluster that belongs to someone else, with the ACLs of the documentation. */
+@Tag("soak")
 @Timeout(280)
 class GuestClientsIT {
     private static final int MAX_CLIENTS = 25;
@@ -99,7 +100,6 @@ class GuestClientsIT {
     }
 
     @Test
-    @Tag("soak")
     void anIdleServiceOnApacheKafkaOpensNoClient() throws Exception {
         try (KafkaProcess kafka = KafkaProcess.start(
                 directory,

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,7 @@ class StarterIT {
     }
 
     @Test
+    @Tag("soak")
     void aNewVersionOnAClusterWithTlsIsReadyWhileItWaits() throws Exception {
         Instant now = Instant.now();
         var authority = CertificateAuthority.create("CN=test", now.minusSeconds(60), now.plusSeconds(3600));

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the service from Spring Boot's executable jar, whose class loader reads our classes and native libraries from nested jars. */
+@Tag("soak")
 @Timeout(280)
 class ExecutableJarIT {
     private static final Path JAR =
@@ -38,7 +39,6 @@ class ExecutableJarIT {
     private record Result(int exitCode, String out, String err) {}
 
     @Test
-    @Tag("soak")
     @DisabledOnOs(OS.WINDOWS)
     void planNoticesAnEditWhileTheServiceRuns() throws Exception {
         int port = FreePorts.next();
@@ -77,7 +77,6 @@ class ExecutableJarIT {
     }
 
     @Test
-    @Tag("soak")
     void aRefusedStartHasItsExitCodeAndNoStackTrace() throws Exception {
         Result result = run("--server.address=127.0.0.1", "--server.port=0", "--splashdam.console=off");
 
@@ -116,6 +115,7 @@ class ExecutableJarIT {
         List<String> command = new ArrayList<>(JavaCommand.withClassPath("", "-jar", JAR));
         command.addAll(List.of(arguments));
         command.add("--spring.datasource.url=jdbc:h2:mem:fraud");
+        command.add("--splashdam.embedded.directory=data");
         return command;
     }
 }
