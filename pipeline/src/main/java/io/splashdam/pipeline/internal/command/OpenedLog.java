@@ -8,6 +8,7 @@ import io.splashdam.broker.console.ConsoleFactory;
 import io.splashdam.broker.log.disk.DirectoryInUseException;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
+import io.splashdam.pipeline.internal.preview.PreviewDirectory;
 import io.splashdam.pipeline.internal.runtime.HttpServers;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
@@ -93,6 +94,7 @@ record OpenedLog(LogConnection connection, String where, boolean isSnapshot, Run
     }
 
     private static Splashdam open(Path data, PipelineSettings pipeline, Map<String, String> broker, boolean isForPlan) {
+        PreviewDirectory.expectNoneAt(data);
         Map<String, String> settings = new TreeMap<>(broker);
         settings.put("console.listener", isForPlan ? "off" : pipeline.console());
         if (isForPlan && !exists(data)) {

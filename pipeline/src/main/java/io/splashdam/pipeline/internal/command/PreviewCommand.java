@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +92,7 @@ public final class PreviewCommand extends PipelineCommand {
         PipelineDefinition definition = define(log, skip.addTo(Map.of()));
         Runner runner = connected(definition);
         Preview preview;
-        try (Writer out = file == null ? null : Files.newBufferedWriter(file)) {
+        try (Writer out = file == null ? null : open(file)) {
             preview = runner.preview(request(out == null ? null : change -> write(change, out)));
         } catch (IOException e) {
             throw unwritable(e);
@@ -105,6 +106,15 @@ public final class PreviewCommand extends PipelineCommand {
             throw new CommandFailure(
                     ExitCode.FAILED, "expected the same results, but found " + Words.count(count, "difference"), "");
         }
+    }
+
+    /** The differences are records of the live log, so only its owner can read a new file. */
+    private static Writer open(Path file) throws IOException {
+        if (!Files.exists(file)
+                && file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        return Files.newBufferedWriter(file);
     }
 
     private PreviewRequest request(@Nullable Consumer<Preview.Change> changes) {

@@ -65,7 +65,7 @@ final class Candidate implements AutoCloseable {
         this.plan = plan;
         this.cut = cut;
         this.watch = watch;
-        this.definition = CandidateDefinition.of(plan, live, directory.path().resolve("streams"));
+        this.definition = CandidateDefinition.of(plan, live, directory.replay().resolve("streams"));
         this.origin = origin(plan, cut, live);
         Map<String, String> settings = new HashMap<>(BROKER_SETTINGS);
         if (LogCopier.hasSchemasInLog(plan, live)) {
@@ -77,7 +77,7 @@ final class Candidate implements AutoCloseable {
             directory.empty();
         }
         this.continues = earlier != null;
-        this.broker = earlier != null ? earlier : Splashdam.open(directory.path(), settings);
+        this.broker = earlier != null ? earlier : Splashdam.open(directory.replay(), settings);
         this.local = Embedded.on(broker).unwrap(LogClient.class);
     }
 
@@ -106,8 +106,8 @@ final class Candidate implements AutoCloseable {
     }
 
     /** The live version goes back in a rollback and in a recalculation. */
-    private @Nullable Splashdam openUnlessAhead(Map<String, String> settings) {
-        Splashdam opened = Splashdam.open(directory.path(), settings);
+    private @Nullable Splashdam openUnlessAhead(Map<String, String> settings) throws IOException {
+        Splashdam opened = Splashdam.open(directory.replay(), settings);
         LogClient log = Embedded.on(opened).unwrap(LogClient.class);
         boolean isAhead = cut.inputs().entrySet().stream()
                 .anyMatch(input -> Chain.partitions(log, input.getKey())

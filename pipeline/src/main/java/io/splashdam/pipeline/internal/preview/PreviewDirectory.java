@@ -17,11 +17,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Holds the lock of the directory with the log of a preview. Its file {@code splashdam-preview} marks the directory as one that may be emptied. After an
- * orderly end, the file says what the log has been calculated from. Used by one thread.
+ * Holds the lock of the directory of a preview, which has the file {@code splashdam-preview}. After an orderly end, that file says what
+ * the log has been calculated from. All other data is in the folder {@code replay}, and nothing else is ever deleted. Used by one thread.
  */
-final class PreviewDirectory implements AutoCloseable {
+public final class PreviewDirectory implements AutoCloseable {
     private static final String MARKER = "splashdam-preview";
+    private static final String REPLAY = "replay";
 
     private final Path path;
     private final FileChannel marker;
@@ -31,7 +32,16 @@ final class PreviewDirectory implements AutoCloseable {
         this.marker = marker;
     }
 
-    /** Creates or opens a directory. Throws a {@link PipelineException} if it has other files, or another preview uses it. */
+    /** Throws a {@link PipelineException} if a data directory is that of a preview. */
+    public static void expectNoneAt(Path data) {
+        if (Files.isRegularFile(data.resolve(MARKER))) {
+            throw new PipelineException(
+                    PipelineException.Reason.CONFLICT,
+                    data + " is the directory of a preview; use the one on which the pipeline runs");
+        }
+    }
+
+    /** Creates or opens a directory. Throws a {@link PipelineException} if it has only other files, or another preview uses it. */
     static PreviewDirectory open(Path path) throws IOException {
         Path file = PrivateDirectory.create(path).resolve(MARKER);
         if (!entries(path).isEmpty() && !Files.isRegularFile(file)) {
@@ -62,8 +72,9 @@ final class PreviewDirectory implements AutoCloseable {
         }
     }
 
-    Path path() {
-        return path;
+    /** Returns the folder with the log and the state. Only its owner can read it, also if the user has created the directory. */
+    Path replay() throws IOException {
+        return PrivateDirectory.create(path.resolve(REPLAY));
     }
 
     /** Returns the text of the last {@link #keep}, and forgets it. After a crash, the next preview therefore starts again. */
@@ -81,11 +92,7 @@ final class PreviewDirectory implements AutoCloseable {
 
     /** Deletes the log and the state. */
     void empty() throws IOException {
-        for (Path entry : entries(path)) {
-            if (!entry.endsWith(MARKER)) {
-                DurableFiles.deleteTree(entry);
-            }
-        }
+        DurableFiles.deleteTree(path.resolve(REPLAY));
     }
 
     @Override

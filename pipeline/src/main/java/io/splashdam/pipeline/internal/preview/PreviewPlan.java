@@ -7,7 +7,9 @@ import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import io.splashdam.pipeline.internal.graph.TopicDefinition;
+import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
+import io.splashdam.pipeline.internal.metadata.PreviewMark;
 import io.splashdam.pipeline.internal.migration.PipelineMigration;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.provenance.Provenance;
@@ -62,8 +64,11 @@ record PreviewPlan(
         }
         PipelineDefinition definition = new RenamedApplications(given).withKeptIds(log);
         PartGraph graph = Request.of(log, definition, Duration.ZERO, any -> {}).graph();
-        Map<String, Provenance> provenance =
-                new PipelineRecords(log, graph.id()).read().all(Provenance.TYPE);
+        Metadata stored = new PipelineRecords(log, graph.id()).read();
+        PreviewMark.refusal(stored, graph.id()).ifPresent(refusal -> {
+            throw refusal;
+        });
+        Map<String, Provenance> provenance = stored.all(Provenance.TYPE);
         Set<String> inputs = new TreeSet<>();
         graph.applications().forEach(each -> inputs.addAll(each.inputs()));
         graph.applications().forEach(each -> inputs.removeAll(each.writtenTopics()));

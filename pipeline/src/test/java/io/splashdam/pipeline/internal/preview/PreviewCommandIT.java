@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ class PreviewCommandIT {
 
     @Test
     void aProgramShowsAndProvesItsDifferences() throws Exception {
+        Path directory = Files.createDirectory(temp.resolve("preview"));
         List<String> expected;
         try (Splashdam broker = Splashdam.open(temp.resolve("data"));
                 var invoices = new Invoices(broker.listen(0));
@@ -47,7 +49,8 @@ class PreviewCommandIT {
             assertThat(Json.read(same.out).at("/topics/1/counts/same").asLong()).isEqualTo(invoices.count("live"));
         }
 
-        Path file = temp.resolve("differences.jsonl");
+        // The preview of other code starts again, but it must keep the user's file.
+        Path file = directory.resolve("differences.jsonl");
         Output changed = preview(Rule.CHANGED, "--expect-same", "--differences", file.toString());
 
         assertThat(changed.exitCode).as(changed.err).isOne();
@@ -57,6 +60,12 @@ class PreviewCommandIT {
                 .contains("scores, changed fields: risk (")
                 .containsPattern("scores, changed: c\\d+  .*risk \\d+ -> \\d+\n");
         assertThat(linesOf(file)).containsExactlyInAnyOrderElementsOf(expected);
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("replay"))))
+                    .isEqualTo("rwx------");
+        }
 
         assertThat(execute(
                                 Rule.CHANGED,
@@ -68,10 +77,20 @@ class PreviewCommandIT {
         assertThat(preview(Rule.CHANGED, "--key", "alarms=number").err)
                 .contains(
                         "--key alarms=FIELD,...: expected one of the topics with results, which are [alerts, scores]");
-        Output onPreview = execute(
-                Rule.CHANGED, "run", "--embedded", temp.resolve("preview").toString(), "--set", "console=off");
-        assertThat(onPreview.exitCode).isEqualTo(5);
-        assertThat(onPreview.err).contains("this is the log of a preview");
+        for (Path wrong : List.of(directory, directory.resolve("replay"))) {
+            for (Output refused : List.of(
+                    execute(Rule.CHANGED, "run", "--embedded", wrong.toString(), "--set", "console=off"),
+                    execute(
+                            Rule.LIVE,
+                            "preview",
+                            "--embedded",
+                            wrong.toString(),
+                            "--directory",
+                            directory.toString()))) {
+                assertThat(refused.exitCode).as(refused.err).isEqualTo(5);
+                assertThat(refused.err).containsPattern("is the (log|directory) of a preview");
+            }
+        }
     }
 
     private static List<String> linesOf(Path file) throws IOException {

@@ -311,7 +311,7 @@ class PreviewIT extends SavedStateFixture {
         process(concatenation(), "b", 2);
 
         assertThat(preview(concatenation()).topic("out").counts()).isEqualTo(same(KEYS));
-        try (Splashdam ofPreview = Splashdam.open(temp.resolve("preview"))) {
+        try (Splashdam ofPreview = Splashdam.open(temp.resolve("preview/replay"))) {
             assertThat(ofPreview.client().partitionCount("p-a-all-changelog")).isEqualTo(4);
         }
     }
