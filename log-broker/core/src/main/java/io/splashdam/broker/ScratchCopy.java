@@ -13,9 +13,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a second broker on a snapshot of a running single node (docs/internals/design/backups.md). It reads the files of
+ * Runs a second broker on a snapshot of a single node (docs/internals/design/backups.md). It reads the files of
  * the snapshot on demand, and keeps what it writes in memory, so the original never changes. It opens no listener.
  * Thread-safe.
  */
@@ -36,20 +37,33 @@ public final class ScratchCopy implements AutoCloseable {
      * @throws UncheckedIOException with one line if there is no snapshot, for example because this is not the broker's user
      */
     public static ScratchCopy open(Path data, Map<String, String> given) {
-        Map<String, String> settings = new HashMap<>(SecurityDirectory.addTo(given, data));
-        // The cleaner would copy whole segments to the heap.
-        settings.put("log.cleaner.enable", "false");
         try {
-            Backup.Snapshot snapshot = Backup.snapshot(data, SNAPSHOT_TIMEOUT);
-            try {
-                return new ScratchCopy(snapshot, start(snapshot, BrokerConfig.of(settings)));
-            } catch (IOException | RuntimeException e) {
-                try (snapshot) {
-                    throw e;
-                }
-            }
+            return of(Backup.snapshot(data, SNAPSHOT_TIMEOUT), data, given);
         } catch (IOException e) {
             throw new UncheckedIOException(data + " is in use, and cannot be read meanwhile: " + e.getMessage(), e);
+        }
+    }
+
+    /** Opens the files of a stopped broker, which cannot start until this object is closed. Returns null if the broker is running. */
+    public static @Nullable ScratchCopy openIfStopped(Path data, Map<String, String> given) {
+        try {
+            Backup.Snapshot snapshot = Backup.snapshotIfStopped(data);
+            return snapshot == null ? null : of(snapshot, data, given);
+        } catch (IOException e) {
+            throw new UncheckedIOException(data + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static ScratchCopy of(Backup.Snapshot snapshot, Path data, Map<String, String> given) throws IOException {
+        try {
+            Map<String, String> settings = new HashMap<>(SecurityDirectory.addTo(given, data));
+            // The cleaner would copy whole segments to the heap.
+            settings.put("log.cleaner.enable", "false");
+            return new ScratchCopy(snapshot, start(snapshot, BrokerConfig.of(settings)));
+        } catch (IOException | RuntimeException e) {
+            try (snapshot) {
+                throw e;
+            }
         }
     }
 
@@ -67,7 +81,7 @@ public final class ScratchCopy implements AutoCloseable {
         return splashdam;
     }
 
-    /** Closes the broker, and deletes the snapshot. */
+    /** Closes the broker, and releases the snapshot. */
     @Override
     public void close() {
         try (snapshot) {

@@ -81,7 +81,8 @@ public final class Backup {
     }
 
     /**
-     * Holds the hard links that a running broker has made. They must not be written. Closing deletes them.
+     * Holds the hard links that a running broker has made, or the files of a stopped one. They must not be written. Closing deletes
+     * the links, or lets the broker start again.
      *
      * @param files gives the length of each file at the moment of the snapshot
      */
@@ -98,10 +99,7 @@ public final class Backup {
      * @throws BackupException with one line for the user
      */
     public static Snapshot snapshot(Path data, Duration timeout) throws IOException {
-        requireWritable(data);
-        if (Files.exists(data.resolve(CLUSTER_IDENTITY))) {
-            throw new BackupException(Reason.CONFLICT, "it belongs to a cluster: use --bootstrap");
-        }
+        requireReadableHere(data);
         SnapshotFolder snapshots = new SnapshotFolder(data);
         FileChannel lock = lock(data, snapshots);
         Closeable release = () -> {
@@ -119,6 +117,38 @@ public final class Backup {
         }
     }
 
+    /**
+     * Locks the directory of a stopped broker, and lists its files. Returns null if the broker is running.
+     *
+     * @throws BackupException with one line for the user
+     */
+    public static @Nullable Snapshot snapshotIfStopped(Path data) throws IOException {
+        requireReadableHere(data);
+        FileChannel lock = SnapshotFolder.tryLock(data.resolve(LOCK));
+        try {
+            return lock == null ? null : new Snapshot(data, ofStoppedBroker(data), lock);
+        } catch (IOException | RuntimeException e) {
+            try (lock) {
+                throw e;
+            }
+        }
+    }
+
+    private static void requireReadableHere(Path data) throws BackupException {
+        requireWritable(data);
+        requireComplete(data);
+        if (Files.exists(data.resolve(CLUSTER_IDENTITY))) {
+            throw new BackupException(Reason.CONFLICT, "it belongs to a cluster: use --bootstrap");
+        }
+    }
+
+    private static void requireComplete(Path data) throws BackupException {
+        if (Files.exists(data.resolve(Restore.INCOMPLETE))) {
+            throw new BackupException(
+                    Reason.CONFLICT, data + " is incomplete, because a restore did not finish: run the restore again");
+        }
+    }
+
     private static void requireWritable(Path data) throws BackupException {
         if (Files.isDirectory(data) && !Files.isWritable(data)) {
             throw new BackupException(
@@ -128,10 +158,7 @@ public final class Backup {
 
     private Summary take() throws IOException {
         requireWritable(data);
-        if (Files.exists(data.resolve(Restore.INCOMPLETE))) {
-            throw new BackupException(
-                    Reason.CONFLICT, data + " is incomplete, because a restore did not finish: run the restore again");
-        }
+        requireComplete(data);
         requireSingleNode();
         if (!Files.exists(data.resolve(IDENTITY))) {
             throw new BackupException(Reason.NOT_FOUND, data + " has no data of a broker: name the broker's directory");
@@ -143,7 +170,7 @@ public final class Backup {
         try (FileChannel lock = lock(data, snapshots)) {
             requireOwner(data, snapshots);
             try (FileChannel stopped = SnapshotFolder.tryLock(data.resolve(LOCK))) {
-                return stopped == null ? ofRunningBroker(snapshots) : copy(data, ofStoppedBroker(), () -> true);
+                return stopped == null ? ofRunningBroker(snapshots) : copy(data, ofStoppedBroker(data), () -> true);
             } finally {
                 snapshots.delete();
             }
@@ -237,7 +264,7 @@ public final class Backup {
         return Manifest.read(new DiskLocation(snapshots.snapshot())).files();
     }
 
-    private List<BackupFile> ofStoppedBroker() throws IOException {
+    private static List<BackupFile> ofStoppedBroker(Path data) throws IOException {
         List<BackupFile> files = new ArrayList<>();
         for (String name : CONTENT) {
             Path root = data.resolve(name);

@@ -18,7 +18,7 @@ final class OpenedLiveLog implements LiveLog, AutoCloseable {
 
     private Opened opened() {
         if (opened == null) {
-            OpenedLog log = OpenedLog.forPlan(definition.settings());
+            OpenedLog log = OpenedLog.forPreview(definition.settings());
             opened = new Opened(log, LiveLog.connect(log.connection().unwrap(LogClient.class), definition));
         }
         return opened;

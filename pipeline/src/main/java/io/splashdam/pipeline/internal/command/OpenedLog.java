@@ -39,22 +39,42 @@ record OpenedLog(LogConnection connection, String where, boolean isSnapshot, Run
             return of(settings, true);
         } catch (UncheckedIOException e) {
             if (e.getCause() instanceof DirectoryInUseException) {
-                return copyOf(Objects.requireNonNull(settings.embedded()), settings);
+                return ofRunning(Objects.requireNonNull(settings.embedded()), settings);
             }
             throw e;
         }
     }
 
-    private static OpenedLog copyOf(Path data, PipelineSettings pipeline) {
+    /**
+     * Opens a log without changing any of its files. A broker on a stopped data directory would apply the retention of the new
+     * settings, and migrate the format of the release that is still live.
+     */
+    static OpenedLog forPreview(PipelineSettings settings) {
+        Path data = settings.embedded();
+        if (data == null || !exists(data)) {
+            return forPlan(settings);
+        }
+        ScratchCopy stopped = ScratchCopy.openIfStopped(data, settingsOfCopy(settings));
+        return stopped == null ? ofRunning(data, settings) : ofCopy(stopped, data, false);
+    }
+
+    private static OpenedLog ofRunning(Path data, PipelineSettings pipeline) {
+        return ofCopy(ScratchCopy.open(data, settingsOfCopy(pipeline)), data, true);
+    }
+
+    private static Map<String, String> settingsOfCopy(PipelineSettings pipeline) {
         Map<String, String> settings = new TreeMap<>(pipeline.broker());
         settings.put("console.listener", "off");
         settings.replace("schemas.listener", "127.0.0.1:0");
-        ScratchCopy copy = ScratchCopy.open(data, settings);
+        return settings;
+    }
+
+    private static OpenedLog ofCopy(ScratchCopy copy, Path data, boolean isSnapshot) {
         try {
             LogConnection connection = Embedded.on(copy.splashdam());
             // Nothing else would end the transactions that were open at the moment of the copy.
             connection.unwrap(LogClient.class).admin().fence(any -> true);
-            return new OpenedLog(connection, "data=" + data, true, copy::close);
+            return new OpenedLog(connection, "data=" + data, isSnapshot, copy::close);
         } catch (RuntimeException e) {
             copy.close();
             throw e;

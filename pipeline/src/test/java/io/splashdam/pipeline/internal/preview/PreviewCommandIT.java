@@ -14,10 +14,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,10 +53,13 @@ class PreviewCommandIT {
             assertThat(Json.read(same.out).at("/topics/1/counts/same").asLong()).isEqualTo(invoices.count("live"));
         }
 
+        Map<Path, FileTime> liveFiles = timesOf(temp.resolve("data"));
+
         // The preview of other code starts again, but it must keep the user's file.
         Path file = directory.resolve("differences.jsonl");
         Output changed = preview(Rule.CHANGED, "--expect-same", "--differences", file.toString());
 
+        assertThat(timesOf(temp.resolve("data"))).isEqualTo(liveFiles);
         assertThat(changed.exitCode).as(changed.err).isOne();
         assertThat(changed.err).contains("expected the same results, but found " + expected.size() + " differences");
         assertThat(changed.out)
@@ -91,6 +98,16 @@ class PreviewCommandIT {
                 assertThat(refused.err).containsPattern("is the (log|directory) of a preview");
             }
         }
+    }
+
+    private static Map<Path, FileTime> timesOf(Path directory) throws IOException {
+        Map<Path, FileTime> times = new TreeMap<>();
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path path : paths.toList()) {
+                times.put(path, Files.getLastModifiedTime(path));
+            }
+        }
+        return times;
     }
 
     private static List<String> linesOf(Path file) throws IOException {
