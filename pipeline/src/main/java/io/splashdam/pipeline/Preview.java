@@ -1,5 +1,6 @@
 package io.splashdam.pipeline;
 
+import io.splashdam.shell.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,11 @@ public record Preview(List<Topic> topics, List<String> notes, long replayed, boo
         public long differences() {
             return changed + added + gone;
         }
+
+        /** Returns the number of unsettled and expired results, which may or may not differ. */
+        public long uncompared() {
+            return unsettled + expired;
+        }
     }
 
     /** Counts the keys in whose values a field has changed. A nested field has a name such as {@code address.city}. */
@@ -77,9 +83,31 @@ public record Preview(List<Topic> topics, List<String> notes, long replayed, boo
     public record FieldChange(
             String name, @Nullable String live, @Nullable String candidate) {}
 
-    /** Returns true if any result is changed, new or gone. */
+    /** Returns true if any result is changed, new or gone. It is also false if nothing has been compared, so a test should call {@link #expectSame}. */
     public boolean hasDifferences() {
         return topics.stream().anyMatch(topic -> topic.counts().differences() > 0);
+    }
+
+    /** Throws a {@link PipelineException} if a result differs, if there are no results, or if none of a topic's results has been compared. */
+    public void expectSame() {
+        long differences =
+                topics.stream().mapToLong(topic -> topic.counts().differences()).sum();
+        if (differences > 0) {
+            throw notSame("found " + Words.count(differences, "difference"));
+        }
+        for (Topic topic : topics) {
+            if (topic.counts().same() == 0 && topic.counts().uncompared() > 0) {
+                throw notSame("all those of topic " + topic.name()
+                        + " are unsettled or expired; compare with a finished run on test data");
+            }
+        }
+        if (topics.stream().allMatch(topic -> topic.counts().same() == 0)) {
+            throw notSame("neither version has any; first run the live version on input that gives results");
+        }
+    }
+
+    private static PipelineException notSame(String reason) {
+        return new PipelineException(PipelineException.Reason.FAILED, "expected the same results, but " + reason);
     }
 
     /** Returns the topic with this name, or throws an {@link IllegalArgumentException}. */

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.command;
 
 import io.splashdam.broker.failure.FailureText;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.Preview;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
@@ -10,7 +11,6 @@ import io.splashdam.shell.ExitCode;
 import io.splashdam.shell.Json;
 import io.splashdam.shell.OutputOptions;
 import io.splashdam.shell.Terminal;
-import io.splashdam.shell.Words;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -37,7 +37,9 @@ import picocli.CommandLine.Option;
             ""
         })
 public final class PreviewCommand extends PipelineCommand {
-    @Option(names = "--expect-same", description = "Fail with 1 if any result differs.")
+    @Option(
+            names = "--expect-same",
+            description = "Fail with 1 if any result differs, or if nothing of a topic can be compared. Implies --all.")
     private boolean expectsSame;
 
     @Option(
@@ -99,12 +101,12 @@ public final class PreviewCommand extends PipelineCommand {
         }
         terminal.out().print(output.isJson() ? Json.line(preview) + System.lineSeparator() : preview);
         terminal.out().flush();
-        if (expectsSame && preview.hasDifferences()) {
-            long count = preview.topics().stream()
-                    .mapToLong(topic -> topic.counts().differences())
-                    .sum();
-            throw new CommandFailure(
-                    ExitCode.FAILED, "expected the same results, but found " + Words.count(count, "difference"), "");
+        if (expectsSame) {
+            try {
+                preview.expectSame();
+            } catch (PipelineException e) {
+                throw FailureReport.of(e);
+            }
         }
     }
 
@@ -127,7 +129,8 @@ public final class PreviewCommand extends PipelineCommand {
                 directory == null ? null : PipelineSettings.diskPath("--directory", directory),
                 Set.copyOf(allowed),
                 keyFields,
-                startsAgain,
+                // A proof must also cover the edits that the fingerprints miss, such as a new version of a library.
+                startsAgain || expectsSame,
                 line -> terminal.err().println(line),
                 changes);
     }

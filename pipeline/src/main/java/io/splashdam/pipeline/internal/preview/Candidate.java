@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.move.Progress;
 import io.splashdam.pipeline.internal.provenance.Provenance;
@@ -20,12 +21,15 @@ import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the new code on an embedded broker of its own, which no client can reach. Used by one thread. */
@@ -90,6 +94,7 @@ final class Candidate implements AutoCloseable {
             }
             lines.add(part.key() + " " + fingerprints.of(part));
         }
+        lines.add("settings " + hashOfSettings(plan.definition()));
         for (String topic : plan.inputs()) {
             List<Long> start = new InputTopic(new Cluster(live), plan.graph().id(), topic).historyStart();
             lines.add("input " + topic + " " + live.topicId(topic) + " " + live.partitionCount(topic) + " " + start);
@@ -103,6 +108,20 @@ final class Candidate implements AutoCloseable {
             lines.add("closed " + cut.inputs());
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    /** Covers the settings that fingerprints leave out, such as the skips and the wait for late records. They may contain passwords. */
+    private static UUID hashOfSettings(PipelineDefinition definition) {
+        List<String> texts =
+                new ArrayList<>(List.of("skip=" + definition.settings().skip()));
+        for (PipelineApplication each : definition.graph().applications()) {
+            new TreeMap<>(each.config().originals()).forEach((key, value) -> {
+                if (value instanceof String || value instanceof Number || value instanceof Boolean) {
+                    texts.add(each.name() + "." + key + "=" + value);
+                }
+            });
+        }
+        return UUID.nameUUIDFromBytes(texts.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /** The live version goes back in a rollback and in a recalculation. */

@@ -11,6 +11,7 @@ import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.pipeline.internal.task.SinkDecoder;
+import io.splashdam.shell.Words;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,6 +63,11 @@ public final class Previewer {
             live.release();
             PipelineSummary summary = candidate.replay();
             summary.applications().forEach(this::noteLostRecords);
+            if (candidate.continues()) {
+                notes.add(
+                        "this preview continues an earlier one; if a library, or a file or variable that a function reads, has changed since, use "
+                                + PipelineRemedies.previewOfAll());
+            }
 
             var decoder = new SinkDecoder(candidate.registrySettings());
             List<Preview.Topic> topics = new ArrayList<>();
@@ -71,6 +77,7 @@ public final class Previewer {
                 Sides sides = Sides.of(topic, cut.results().get(topic.name()), original, candidate.log(), texts);
                 topics.add(compare(topic, sides, new Differences(topic, texts, request.changes())));
             }
+            topics.forEach(this::noteUncompared);
             long replayed = summary.applications().stream()
                     .mapToLong(PipelineSummary.Counts::read)
                     .sum();
@@ -82,6 +89,13 @@ public final class Previewer {
         if (counts.saved() + counts.dropped() > 0) {
             notes.add("the candidate has left out records of app." + counts.name() + ": " + counts.saved()
                     + " set aside as late or bad, " + counts.dropped() + " dropped");
+        }
+    }
+
+    private void noteUncompared(Preview.Topic topic) {
+        if (topic.counts().uncompared() > 0) {
+            notes.add("topic " + topic.name() + " may have further differences in "
+                    + Words.count(topic.counts().uncompared(), "unsettled or expired result"));
         }
     }
 

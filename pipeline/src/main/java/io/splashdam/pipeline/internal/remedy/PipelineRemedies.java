@@ -95,6 +95,11 @@ public final class PipelineRemedies {
         return flagOrJava("--key " + topic + "=FIELD,...", "PreviewOptions.key(" + literal(topic) + ", FIELD...)");
     }
 
+    /** Names the option with which a preview replays all input. */
+    public static Remedy previewOfAll() {
+        return flagOrJava("--all", "PreviewOptions.all()");
+    }
+
     /** Names the option that chooses the directory of a preview. */
     public static Remedy previewDirectory() {
         return flagOrJava("--directory", "PreviewOptions.directory");

@@ -49,6 +49,7 @@ class PreviewCommandIT {
             Output same = preview(Rule.LIVE, "--expect-same", "-o", "json");
 
             assertThat(same.exitCode).as(same.err).isZero();
+            assertThat(preview(Rule.LIVE, "--expect-same").err).contains("replaying");
             assertThat(same.err).contains("copying invoices", "replaying", "comparing scores");
             assertThat(Json.read(same.out).at("/topics/1/counts/same").asLong()).isEqualTo(invoices.count("live"));
         }

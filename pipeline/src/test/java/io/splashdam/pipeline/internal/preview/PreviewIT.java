@@ -223,7 +223,8 @@ class PreviewIT extends SavedStateFixture {
         Preview unnamed = preview(hourly(false, 2));
         Preview byUser = preview(hourly(false, 2), new PreviewOptions().key("out", "user", "hour"));
         Preview bySink = preview(hourly(false, 2).sink("out", new UnreachableTable(List.of("user", "hour"))));
-        Preview misspelled = preview(hourly(false, 2), new PreviewOptions().key("out", "usr"));
+        Preview misspelled =
+                preview(hourly(false, 2), new PreviewOptions().all().key("out", "usr"));
 
         assertThat(unnamed.notes()).singleElement().asString().contains("PreviewOptions.key(\"out\", FIELD...)");
         assertThat(byUser.topic("out").counts()).isEqualTo(allChanged);
@@ -263,7 +264,10 @@ class PreviewIT extends SavedStateFixture {
         write("a", 1);
         process(copy, "b", 2);
         log().admin().deleteRecords(Map.of(new TopicPartition("out", 0), (long) KEYS));
-        assertThat(preview(copy).topic("out").counts()).isEqualTo(new Counts(KEYS, 2 * KEYS, KEYS, 0, 0, 0, 0, KEYS));
+        Preview partly = preview(copy);
+        assertThat(partly.topic("out").counts()).isEqualTo(new Counts(KEYS, 2 * KEYS, KEYS, 0, 0, 0, 0, KEYS));
+        assertThat(partly.notes())
+                .containsExactly("topic out may have further differences in 24 unsettled or expired results");
 
         log().admin().deleteRecords(Map.of(new TopicPartition("in", 0), (long) KEYS));
 
@@ -349,6 +353,7 @@ class PreviewIT extends SavedStateFixture {
                 .singleElement()
                 .extracting(Preview.Change::key)
                 .isEqualTo("k5");
+        assertThatThrownBy(() -> preview(failingAt.apply("k[35]"))).hasMessageContaining("the candidate has failed");
     }
 
     @Test

@@ -79,7 +79,10 @@ class PreviewOnClusterIT {
             invoices.expectDifferenceOfQueries(later);
             assertThat(later.isCatchUp()).isTrue();
             assertThat(later.replayed()).isEqualTo(80);
-            assertThat(later.notes()).isEmpty();
+            assertThat(later.notes())
+                    .singleElement()
+                    .asString()
+                    .contains("continues an earlier one", "PreviewOptions.all()");
         }
     }
 
