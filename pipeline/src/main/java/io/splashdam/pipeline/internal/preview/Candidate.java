@@ -22,6 +22,7 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,6 +52,7 @@ final class Candidate implements AutoCloseable {
     private final PreviewPlan plan;
     private final Cut cut;
     private final Watch watch;
+    private final Path drafts;
     private final PipelineDefinition definition;
     private final Splashdam broker;
     private final LogClient local;
@@ -69,7 +71,8 @@ final class Candidate implements AutoCloseable {
         this.plan = plan;
         this.cut = cut;
         this.watch = watch;
-        this.definition = CandidateDefinition.of(plan, live, directory.replay().resolve("streams"));
+        this.drafts = directory.replay().resolve("drafts");
+        this.definition = CandidateDefinition.of(plan, live, directory.replay().resolve("streams"), drafts);
         this.origin = origin(plan, cut, live);
         Map<String, String> settings = new HashMap<>(BROKER_SETTINGS);
         if (LogCopier.hasSchemasInLog(plan, live)) {
@@ -101,7 +104,7 @@ final class Candidate implements AutoCloseable {
         }
         lines.add("results " + plan.resultNames(any -> true));
         if (LogCopier.hasSchemasInLog(plan, live)) {
-            // Both registries would give the next id to different schemas.
+            // Further input may have schemas that the copy of the registry lacks.
             lines.add("schemas " + Chain.ends(live, ClusterImage.SCHEMAS_TOPIC));
         }
         if (cut.closesWindows()) {
@@ -147,13 +150,16 @@ final class Candidate implements AutoCloseable {
         return local;
     }
 
-    /** Returns the settings of the registry that has the schemas of both versions. They are empty if there is none. */
+    /** Returns the settings of the registry and of the drafts, which together have the schemas of both versions. */
     Map<String, ?> registrySettings() {
-        return definition.graph().applications().stream()
+        Map<String, ?> ofRegistry = definition.graph().applications().stream()
                 .<Map<String, ?>>map(each -> each.config().originals())
                 .filter(settings -> settings.containsKey(RegistryClient.URL))
                 .findFirst()
                 .orElseGet(Objects.requireNonNull(local.host())::registrySettings);
+        Map<String, Object> all = new HashMap<>(ofRegistry);
+        all.put(RegistryClient.DRAFTS, drafts.toString());
+        return all;
     }
 
     void copyInput(LogClient live) {

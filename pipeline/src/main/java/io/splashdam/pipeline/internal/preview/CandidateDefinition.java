@@ -19,11 +19,12 @@ import java.util.TreeMap;
 final class CandidateDefinition {
     private CandidateDefinition() {}
 
-    static PipelineDefinition of(PreviewPlan plan, LogClient live, Path stateDirectory) {
+    /** @param drafts the directory for the schemas that no registry has */
+    static PipelineDefinition of(PreviewPlan plan, LogClient live, Path stateDirectory, Path drafts) {
         PipelineDefinition given = plan.definition();
         PartGraph graph = given.graph().only(part -> !part.isSink()).map(part -> switch (part) {
             case PipelineApplication application ->
-                application.detached(stateDirectory, addedSettings(application, live));
+                application.detached(stateDirectory, addedSettings(application, live, drafts));
             case ConnectorDefinition source ->
                 new ConnectorDefinition(
                         source.name(), source.topics(), source.source(), null, ConnectSettings.defaults());
@@ -38,11 +39,13 @@ final class CandidateDefinition {
         return new PipelineDefinition(PipelineSettings.of(keys, false), graph.withTopics(newTopics));
     }
 
-    private static Map<String, Object> addedSettings(PipelineApplication application, LogClient live) {
+    private static Map<String, Object> addedSettings(PipelineApplication application, LogClient live, Path drafts) {
         Map<String, Object> added = new TreeMap<>(application.config().originals());
         added.keySet().removeIf(key -> !PipelineSettings.isOfRegistry(key));
+        // A serde may name a registry itself, so this applies to each application.
+        added.put(RegistryClient.DRAFTS, drafts.toString());
         if (added.containsKey(RegistryClient.URL)) {
-            // A new version in the subject of a live topic would affect its consumers.
+            // This is for the default serdes of other libraries.
             added.put("auto.register.schemas", "false");
         }
         // Stream time and timers belong to tasks, so the candidate gets the tasks of the live version.

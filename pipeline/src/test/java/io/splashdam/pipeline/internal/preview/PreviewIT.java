@@ -23,6 +23,7 @@ import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -32,16 +33,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -305,6 +309,49 @@ class PreviewIT extends SavedStateFixture {
 
         assertThat(preview.toString()).contains("changed fields: copy (24)", "k0  copy (none) -> \"a\"");
         assertThat(broker.client().endOffset("__schemas", 0)).isEqualTo(schemas);
+    }
+
+    record Narrow(String text) {}
+
+    record Wide(String text, int length) {}
+
+    /** Returns a topology with the same schema in a store and in its output. */
+    private <T> PipelineBuilder stored(Serde<T> serde, Function<String, T> create) {
+        return pipeline(builder -> in(builder)
+                .mapValues(create::apply)
+                .toTable(Materialized.with(TEXT, serde))
+                .toStream()
+                .to("out", Produced.with(TEXT, serde)));
+    }
+
+    @Test
+    void aSeparateRegistryGetsNoSchemaOfAStoreOrAnOutput() throws Exception {
+        try (Splashdam registry = Splashdam.inMemory(Map.of("schemas.listener", "127.0.0.1:0"))) {
+            Map<String, ?> settings = Objects.requireNonNull(
+                            Embedded.on(registry).unwrap(LogClient.class).host())
+                    .registrySettings();
+            UnaryOperator<PipelineBuilder> connected = builder -> {
+                settings.forEach(builder::set);
+                return builder;
+            };
+            PipelineBuilder live = connected.apply(stored(SchemaSerdes.avro(Narrow.class), Narrow::new));
+            process(live, "a", 1);
+            long schemas = registry.client().endOffset("__schemas", 0);
+            Function<String, Wide> wide = text -> new Wide(text, text.length());
+            Serde<Wide> configured = SchemaSerdes.avro(Wide.class);
+            configured.configure(settings, false);
+            PipelineBuilder candidate = connected.apply(stored(SchemaSerdes.avro(Wide.class), wide));
+
+            assertThat(preview(stored(configured, wide)).topic("out").counts().changed())
+                    .isEqualTo(KEYS);
+            assertThat(preview(candidate).toString()).contains("k0  length (none) -> 1");
+            process(live, "bb", 2);
+            Preview later = preview(candidate);
+
+            assertThat(later.isCatchUp()).isTrue();
+            assertThat(later.toString()).contains("changed fields: length (24)", "k0  length (none) -> 2");
+            assertThat(registry.client().endOffset("__schemas", 0)).isEqualTo(schemas);
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.splashdam.schemas.format.References;
 import io.splashdam.schemas.format.SchemaType;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,12 +33,16 @@ public final class RegistryClient implements Registry {
     /** The setting for how long a request is repeated. */
     public static final String TIMEOUT = "schema.registry.timeout.ms";
 
+    /** The internal setting with the directory of the {@link DraftSchemas}. With it, serdes register nothing. */
+    public static final String DRAFTS = "schema.registry.drafts.dir";
+
     private static final String IGNORES_RULES = "schema.registry.ignore.rules";
     private static final int MAX_SEARCHED_VERSIONS = 100;
     private static final int PAGE_SIZE = 50;
 
     private final boolean ignoresRules;
     private final RegistryHttp http;
+    private final @Nullable DraftSchemas drafts;
     private final BoundedCache<Integer, Fetched> schemas = new BoundedCache<>();
 
     /** The characters of a schema and its references stand for its memory. */
@@ -52,6 +57,12 @@ public final class RegistryClient implements Registry {
     public RegistryClient(Map<String, ?> settings, Predicate<RegistryUnavailableException> isRetried) {
         this.http = new RegistryHttp(settings, isRetried);
         this.ignoresRules = Boolean.parseBoolean(String.valueOf(settings.get(IGNORES_RULES)));
+        this.drafts = settings.get(DRAFTS) instanceof String directory ? new DraftSchemas(Path.of(directory)) : null;
+    }
+
+    /** Returns null unless the settings have {@link #DRAFTS}. */
+    public @Nullable DraftSchemas drafts() {
+        return drafts;
     }
 
     /** Returns a subject as a segment of a path, with the slash before it. */
@@ -78,11 +89,14 @@ public final class RegistryClient implements Registry {
 
     @Override
     public ParsedSchema schema(int id) {
-        return schemas.get(
-                        id,
-                        any -> parse(SchemaVersion.of(send("GET", "/schemas/ids/" + id, null))),
-                        fetched -> 1 + fetched.chars / 2_000)
-                .schema;
+        return schemas.get(id, any -> fetch(id), fetched -> 1 + fetched.chars / 2_000).schema;
+    }
+
+    private Fetched fetch(int id) {
+        return Optional.ofNullable(drafts)
+                .flatMap(all -> all.schema(id))
+                .map(draft -> new Fetched(draft.parse(), draft.root().text().length()))
+                .orElseGet(() -> parse(SchemaVersion.of(send("GET", "/schemas/ids/" + id, null))));
     }
 
     /** Returns a version of a subject by its number, also after a soft deletion, or the {@code latest} one. */

@@ -1,9 +1,11 @@
 package io.splashdam.schemas.serde;
 
 import io.splashdam.schemas.client.BoundedCache;
+import io.splashdam.schemas.client.DraftSchemas;
 import io.splashdam.schemas.client.MemoryRegistry;
 import io.splashdam.schemas.client.Registry;
 import io.splashdam.schemas.client.RegistryClient;
+import io.splashdam.schemas.client.RegistryRefusal;
 import io.splashdam.schemas.client.SchemaFiles;
 import io.splashdam.schemas.client.SchemaReader;
 import io.splashdam.schemas.client.SchemaVersion;
@@ -20,6 +22,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -75,7 +78,7 @@ final class Session {
         this.settings = settings;
         this.owner = isInternal ? Objects.toString(settings.get("application.id"), "test") : null;
         this.usesLatest = isSet(USES_LATEST, false);
-        this.registers = isSet(REGISTERS, !usesLatest);
+        this.registers = isSet(REGISTERS, !usesLatest) && !settings.containsKey(RegistryClient.DRAFTS);
         if (registers && usesLatest) {
             throw new ConfigException(REGISTERS, true, "remove it, or remove " + USES_LATEST);
         }
@@ -152,12 +155,38 @@ final class Session {
             if (owner == null && usesLatest && registry instanceof RegistryClient client) {
                 return latest(client, subject, binding);
             }
-            int id = owner != null && registry instanceof RegistryClient client
-                    ? internalId(client, subject, binding)
-                    : registry.id(subject, binding.schema(), registers, registers);
+            int id = registry instanceof RegistryClient client && client.drafts() instanceof DraftSchemas drafts
+                    ? idWithoutRegistration(client, drafts, subject, binding)
+                    : registeredId(subject, binding);
             onFirstUse.accept(id);
             return new Target(id, UnaryOperator.identity());
         });
+    }
+
+    private int registeredId(String subject, Binding binding) {
+        return owner != null && registry instanceof RegistryClient client
+                ? internalId(client, subject, binding)
+                : registry.id(subject, binding.schema(), registers, registers);
+    }
+
+    /** Prefers the id that a registration would give, because the id in a key selects its partition. */
+    private int idWithoutRegistration(RegistryClient client, DraftSchemas drafts, String subject, Binding binding) {
+        // Stored keys keep their id, also if their schema has been registered since.
+        Optional<Integer> stored = owner == null ? Optional.empty() : drafts.find(binding.schema());
+        return stored.or(() -> ifKnown(() -> registeredId(subject, binding)))
+                .or(() -> owner == null ? ifKnown(() -> internalId(client, subject, binding)) : Optional.empty())
+                .orElseGet(() -> drafts.add(binding.schema()));
+    }
+
+    private static Optional<Integer> ifKnown(IntSupplier lookUp) {
+        try {
+            return Optional.of(lookUp.getAsInt());
+        } catch (RegistryRefusal e) {
+            if (e.status() != 404) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     private static Target latest(RegistryClient client, String subject, Binding binding) {
@@ -194,7 +223,7 @@ final class Session {
                 .or(() -> first.apply(isKey && settings.get(KEY_IDS) instanceof Set<?> stored ? stored : Set.of()))
                 .or(() -> first.apply(registers ? Set.of() : client.idsContaining(schema.type(), word)))
                 // Internal subjects belong to the application, but those of their imports are shared.
-                .orElseGet(() -> client.version(subject, client.request(schema, registers), true)
+                .orElseGet(() -> client.version(subject, client.request(schema, registers), client.drafts() == null)
                         .id());
     }
 
