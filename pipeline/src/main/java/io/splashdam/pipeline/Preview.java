@@ -1,6 +1,5 @@
 package io.splashdam.pipeline;
 
-import io.splashdam.shell.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +92,7 @@ public record Preview(List<Topic> topics, List<String> notes, long replayed, boo
         long differences =
                 topics.stream().mapToLong(topic -> topic.counts().differences()).sum();
         if (differences > 0) {
-            throw notSame("found " + Words.count(differences, "difference"));
+            throw notSame("found " + differences + (differences == 1 ? " difference" : " differences"));
         }
         for (Topic topic : topics) {
             if (topic.counts().same() == 0 && topic.counts().uncompared() > 0) {

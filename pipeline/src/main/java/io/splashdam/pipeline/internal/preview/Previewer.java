@@ -11,7 +11,6 @@ import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.pipeline.internal.task.SinkDecoder;
-import io.splashdam.shell.Words;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,8 +93,9 @@ public final class Previewer {
 
     private void noteUncompared(Preview.Topic topic) {
         if (topic.counts().uncompared() > 0) {
-            notes.add("topic " + topic.name() + " may have further differences in "
-                    + Words.count(topic.counts().uncompared(), "unsettled or expired result"));
+            notes.add("topic " + topic.name()
+                    + " may have further differences, because its unsettled and expired results are not compared: "
+                    + topic.counts().uncompared());
         }
     }
 

@@ -271,7 +271,8 @@ class PreviewIT extends SavedStateFixture {
         Preview partly = preview(copy);
         assertThat(partly.topic("out").counts()).isEqualTo(new Counts(KEYS, 2 * KEYS, KEYS, 0, 0, 0, 0, KEYS));
         assertThat(partly.notes())
-                .containsExactly("topic out may have further differences in 24 unsettled or expired results");
+                .containsExactly(
+                        "topic out may have further differences, because its unsettled and expired results are not compared: 24");
 
         log().admin().deleteRecords(Map.of(new TopicPartition("in", 0), (long) KEYS));
 

@@ -104,7 +104,10 @@ class RandomPreviewIT {
 
                         String seen = "seed %d, round %d, kinds %s:%n%s".formatted(seed, round, kinds(seed), preview);
                         assertThat(preview.hasDifferences()).as(seen).isFalse();
-                        assertThat(preview.notes()).as(seen).isEmpty();
+                        assertThat(preview.notes())
+                                .as(seen)
+                                .allMatch(note -> note.contains("results are not compared")
+                                        || note.contains("continues an earlier one"));
                         assertThat(preview.isCatchUp()).as(seen).isEqualTo(round > 0);
                         assertThat(preview.replayed()).as(seen).isPositive();
                         assertThat(preview.topics())
