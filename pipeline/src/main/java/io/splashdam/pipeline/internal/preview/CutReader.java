@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  * </pre>
  */
 final class CutReader {
+    private static final int MAX_WAITS_FOR_HOLD = 3;
+
     private final PreviewPlan plan;
     private final LiveLog live;
     private final Watch watch;
@@ -68,9 +70,8 @@ final class CutReader {
             watch.begin("waiting for the live version");
         }
         noteSettled(waiting);
-        if (hasWaits && !heldMs(progress.commits()).isEmpty()) {
-            // The replay holds all tasks at the earliest hold, which some live tasks have passed already.
-            progress.pause(wait);
+        if (hasWaits) {
+            awaitEarliestHold();
         }
         Map<String, List<Long>> between = progress.logEnds(progress.topicsBetween(progress.commits()));
         noteSettled(prompt);
@@ -86,6 +87,29 @@ final class CutReader {
             complete.putAll(progress.logEnds(waiting));
         }
         return toCut(commits);
+    }
+
+    /**
+     * The replay holds all tasks at the earliest hold, which some live tasks have passed already. That hold advances within a wait,
+     * but a busy task commits it later. The time is limited, because a partition may stay behind the others.
+     */
+    private void awaitEarliestHold() throws InterruptedException {
+        Commits before = progress.commits();
+        if (heldMs(before).isEmpty()) {
+            return;
+        }
+        Map<String, Long> passedMs = new HashMap<>();
+        before.byApplication()
+                .values()
+                .forEach(own -> own.forEach((partition, commit) -> passedMs.merge(
+                        partition.topic(), commit.heldMs().orElseGet(commit::partitionTimeMs), Math::max)));
+        for (int waits = 0; waits < MAX_WAITS_FOR_HOLD; waits++) {
+            progress.pause(wait);
+            if (heldMs(progress.commits()).entrySet().stream()
+                    .allMatch(held -> held.getValue() >= passedMs.getOrDefault(held.getKey(), Long.MIN_VALUE))) {
+                return;
+            }
+        }
     }
 
     private void cutAt(Commits commits) {
