@@ -162,6 +162,7 @@ class PreviewIT extends SavedStateFixture {
 
     /** By their timestamps, all events would precede all rows. */
     @Test
+    @Tag("soak")
     void eachEventMeetsTheRowThatItHasMetInTheLiveVersion() throws Exception {
         var rate = new AtomicReference<String>();
         SourceConnector rates = context -> (output, maxBytes) -> {
@@ -208,6 +209,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void windowsCloseOnlyWhereTheLiveVersionHasClosedThem() throws Exception {
         write("a", 0);
         process(hourly(true, 1), "b", HOUR_MS);
@@ -219,6 +221,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void aSinkOrTheUserNamesTheKeyOfARow() throws Exception {
         write("a", 0);
         process(hourly(false, 1), "b", HOUR_MS);
@@ -299,6 +302,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void valuesWithSchemasAreDecodedAndTheLiveRegistryGetsNoNewVersion() throws Exception {
         broker.close();
         broker = Splashdam.inMemory(Map.of("schemas.listener", "127.0.0.1:0"));

@@ -62,6 +62,7 @@ class RandomPreviewIT {
     Path temp;
 
     @Test
+    @Tag("soak")
     @Timeout(120)
     void unchangedCodeHasNoDifference() throws Exception {
         check(LongStream.of(0, 2));
