@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.internal.graph.Part;
+import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.move.Progress;
 import io.splashdam.pipeline.internal.provenance.Provenance;
@@ -20,12 +21,16 @@ import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the new code on an embedded broker of its own, which no client can reach. Used by one thread. */
@@ -47,6 +52,7 @@ final class Candidate implements AutoCloseable {
     private final PreviewPlan plan;
     private final Cut cut;
     private final Watch watch;
+    private final Path drafts;
     private final PipelineDefinition definition;
     private final Splashdam broker;
     private final LogClient local;
@@ -65,7 +71,8 @@ final class Candidate implements AutoCloseable {
         this.plan = plan;
         this.cut = cut;
         this.watch = watch;
-        this.definition = CandidateDefinition.of(plan, live, directory.path().resolve("streams"));
+        this.drafts = directory.replay().resolve("drafts");
+        this.definition = CandidateDefinition.of(plan, live, directory.replay().resolve("streams"), drafts);
         this.origin = origin(plan, cut, live);
         Map<String, String> settings = new HashMap<>(BROKER_SETTINGS);
         if (LogCopier.hasSchemasInLog(plan, live)) {
@@ -77,7 +84,7 @@ final class Candidate implements AutoCloseable {
             directory.empty();
         }
         this.continues = earlier != null;
-        this.broker = earlier != null ? earlier : Splashdam.open(directory.path(), settings);
+        this.broker = earlier != null ? earlier : Splashdam.open(directory.replay(), settings);
         this.local = Embedded.on(broker).unwrap(LogClient.class);
     }
 
@@ -90,13 +97,14 @@ final class Candidate implements AutoCloseable {
             }
             lines.add(part.key() + " " + fingerprints.of(part));
         }
+        lines.add("settings " + hashOfSettings(plan.definition()));
         for (String topic : plan.inputs()) {
             List<Long> start = new InputTopic(new Cluster(live), plan.graph().id(), topic).historyStart();
             lines.add("input " + topic + " " + live.topicId(topic) + " " + live.partitionCount(topic) + " " + start);
         }
         lines.add("results " + plan.resultNames(any -> true));
         if (LogCopier.hasSchemasInLog(plan, live)) {
-            // Both registries would give the next id to different schemas.
+            // Further input may have schemas that the copy of the registry lacks.
             lines.add("schemas " + Chain.ends(live, ClusterImage.SCHEMAS_TOPIC));
         }
         if (cut.closesWindows()) {
@@ -105,9 +113,23 @@ final class Candidate implements AutoCloseable {
         return String.join("\n", lines) + "\n";
     }
 
+    /** Covers the settings that fingerprints leave out, such as the skips and the wait for late records. They may contain passwords. */
+    private static UUID hashOfSettings(PipelineDefinition definition) {
+        List<String> texts =
+                new ArrayList<>(List.of("skip=" + definition.settings().skip()));
+        for (PipelineApplication each : definition.graph().applications()) {
+            new TreeMap<>(each.config().originals()).forEach((key, value) -> {
+                if (value instanceof String || value instanceof Number || value instanceof Boolean) {
+                    texts.add(each.name() + "." + key + "=" + value);
+                }
+            });
+        }
+        return UUID.nameUUIDFromBytes(texts.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
     /** The live version goes back in a rollback and in a recalculation. */
-    private @Nullable Splashdam openUnlessAhead(Map<String, String> settings) {
-        Splashdam opened = Splashdam.open(directory.path(), settings);
+    private @Nullable Splashdam openUnlessAhead(Map<String, String> settings) throws IOException {
+        Splashdam opened = Splashdam.open(directory.replay(), settings);
         LogClient log = Embedded.on(opened).unwrap(LogClient.class);
         boolean isAhead = cut.inputs().entrySet().stream()
                 .anyMatch(input -> Chain.partitions(log, input.getKey())
@@ -128,13 +150,16 @@ final class Candidate implements AutoCloseable {
         return local;
     }
 
-    /** Returns the settings of the registry that has the schemas of both versions. They are empty if there is none. */
+    /** Returns the settings of the registry and of the drafts, which together have the schemas of both versions. */
     Map<String, ?> registrySettings() {
-        return definition.graph().applications().stream()
+        Map<String, ?> ofRegistry = definition.graph().applications().stream()
                 .<Map<String, ?>>map(each -> each.config().originals())
                 .filter(settings -> settings.containsKey(RegistryClient.URL))
                 .findFirst()
                 .orElseGet(Objects.requireNonNull(local.host())::registrySettings);
+        Map<String, Object> all = new HashMap<>(ofRegistry);
+        all.put(RegistryClient.DRAFTS, drafts.toString());
+        return all;
     }
 
     void copyInput(LogClient live) {

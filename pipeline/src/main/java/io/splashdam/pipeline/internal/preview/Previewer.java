@@ -62,6 +62,11 @@ public final class Previewer {
             live.release();
             PipelineSummary summary = candidate.replay();
             summary.applications().forEach(this::noteLostRecords);
+            if (candidate.continues()) {
+                notes.add(
+                        "this preview continues an earlier one; if a library, or a file or variable that a function reads, has changed since, use "
+                                + PipelineRemedies.previewOfAll());
+            }
 
             var decoder = new SinkDecoder(candidate.registrySettings());
             List<Preview.Topic> topics = new ArrayList<>();
@@ -71,6 +76,7 @@ public final class Previewer {
                 Sides sides = Sides.of(topic, cut.results().get(topic.name()), original, candidate.log(), texts);
                 topics.add(compare(topic, sides, new Differences(topic, texts, request.changes())));
             }
+            topics.forEach(this::noteUncompared);
             long replayed = summary.applications().stream()
                     .mapToLong(PipelineSummary.Counts::read)
                     .sum();
@@ -82,6 +88,14 @@ public final class Previewer {
         if (counts.saved() + counts.dropped() > 0) {
             notes.add("the candidate has left out records of app." + counts.name() + ": " + counts.saved()
                     + " set aside as late or bad, " + counts.dropped() + " dropped");
+        }
+    }
+
+    private void noteUncompared(Preview.Topic topic) {
+        if (topic.counts().uncompared() > 0) {
+            notes.add("topic " + topic.name()
+                    + " may have further differences, because its unsettled and expired results are not compared: "
+                    + topic.counts().uncompared());
         }
     }
 

@@ -23,6 +23,7 @@ import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
@@ -32,16 +33,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -158,6 +162,7 @@ class PreviewIT extends SavedStateFixture {
 
     /** By their timestamps, all events would precede all rows. */
     @Test
+    @Tag("soak")
     void eachEventMeetsTheRowThatItHasMetInTheLiveVersion() throws Exception {
         var rate = new AtomicReference<String>();
         SourceConnector rates = context -> (output, maxBytes) -> {
@@ -204,6 +209,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void windowsCloseOnlyWhereTheLiveVersionHasClosedThem() throws Exception {
         write("a", 0);
         process(hourly(true, 1), "b", HOUR_MS);
@@ -215,6 +221,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void aSinkOrTheUserNamesTheKeyOfARow() throws Exception {
         write("a", 0);
         process(hourly(false, 1), "b", HOUR_MS);
@@ -223,7 +230,8 @@ class PreviewIT extends SavedStateFixture {
         Preview unnamed = preview(hourly(false, 2));
         Preview byUser = preview(hourly(false, 2), new PreviewOptions().key("out", "user", "hour"));
         Preview bySink = preview(hourly(false, 2).sink("out", new UnreachableTable(List.of("user", "hour"))));
-        Preview misspelled = preview(hourly(false, 2), new PreviewOptions().key("out", "usr"));
+        Preview misspelled =
+                preview(hourly(false, 2), new PreviewOptions().all().key("out", "usr"));
 
         assertThat(unnamed.notes()).singleElement().asString().contains("PreviewOptions.key(\"out\", FIELD...)");
         assertThat(byUser.topic("out").counts()).isEqualTo(allChanged);
@@ -263,7 +271,11 @@ class PreviewIT extends SavedStateFixture {
         write("a", 1);
         process(copy, "b", 2);
         log().admin().deleteRecords(Map.of(new TopicPartition("out", 0), (long) KEYS));
-        assertThat(preview(copy).topic("out").counts()).isEqualTo(new Counts(KEYS, 2 * KEYS, KEYS, 0, 0, 0, 0, KEYS));
+        Preview partly = preview(copy);
+        assertThat(partly.topic("out").counts()).isEqualTo(new Counts(KEYS, 2 * KEYS, KEYS, 0, 0, 0, 0, KEYS));
+        assertThat(partly.notes())
+                .containsExactly(
+                        "topic out may have further differences, because its unsettled and expired results are not compared: 24");
 
         log().admin().deleteRecords(Map.of(new TopicPartition("in", 0), (long) KEYS));
 
@@ -290,6 +302,7 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    @Tag("soak")
     void valuesWithSchemasAreDecodedAndTheLiveRegistryGetsNoNewVersion() throws Exception {
         broker.close();
         broker = Splashdam.inMemory(Map.of("schemas.listener", "127.0.0.1:0"));
@@ -303,6 +316,49 @@ class PreviewIT extends SavedStateFixture {
         assertThat(broker.client().endOffset("__schemas", 0)).isEqualTo(schemas);
     }
 
+    record Narrow(String text) {}
+
+    record Wide(String text, int length) {}
+
+    /** Returns a topology with the same schema in a store and in its output. */
+    private <T> PipelineBuilder stored(Serde<T> serde, Function<String, T> create) {
+        return pipeline(builder -> in(builder)
+                .mapValues(create::apply)
+                .toTable(Materialized.with(TEXT, serde))
+                .toStream()
+                .to("out", Produced.with(TEXT, serde)));
+    }
+
+    @Test
+    void aSeparateRegistryGetsNoSchemaOfAStoreOrAnOutput() throws Exception {
+        try (Splashdam registry = Splashdam.inMemory(Map.of("schemas.listener", "127.0.0.1:0"))) {
+            Map<String, ?> settings = Objects.requireNonNull(
+                            Embedded.on(registry).unwrap(LogClient.class).host())
+                    .registrySettings();
+            UnaryOperator<PipelineBuilder> connected = builder -> {
+                settings.forEach(builder::set);
+                return builder;
+            };
+            PipelineBuilder live = connected.apply(stored(SchemaSerdes.avro(Narrow.class), Narrow::new));
+            process(live, "a", 1);
+            long schemas = registry.client().endOffset("__schemas", 0);
+            Function<String, Wide> wide = text -> new Wide(text, text.length());
+            Serde<Wide> configured = SchemaSerdes.avro(Wide.class);
+            configured.configure(settings, false);
+            PipelineBuilder candidate = connected.apply(stored(SchemaSerdes.avro(Wide.class), wide));
+
+            assertThat(preview(stored(configured, wide)).topic("out").counts().changed())
+                    .isEqualTo(KEYS);
+            assertThat(preview(candidate).toString()).contains("k0  length (none) -> 1");
+            process(live, "bb", 2);
+            Preview later = preview(candidate);
+
+            assertThat(later.isCatchUp()).isTrue();
+            assertThat(later.toString()).contains("changed fields: length (24)", "k0  length (none) -> 2");
+            assertThat(registry.client().endOffset("__schemas", 0)).isEqualTo(schemas);
+        }
+    }
+
     @Test
     @Tag("soak")
     void aRescaledApplicationKeepsItsTasks() throws Exception {
@@ -311,7 +367,7 @@ class PreviewIT extends SavedStateFixture {
         process(concatenation(), "b", 2);
 
         assertThat(preview(concatenation()).topic("out").counts()).isEqualTo(same(KEYS));
-        try (Splashdam ofPreview = Splashdam.open(temp.resolve("preview"))) {
+        try (Splashdam ofPreview = Splashdam.open(temp.resolve("preview/replay"))) {
             assertThat(ofPreview.client().partitionCount("p-a-all-changelog")).isEqualTo(4);
         }
     }
@@ -349,6 +405,7 @@ class PreviewIT extends SavedStateFixture {
                 .singleElement()
                 .extracting(Preview.Change::key)
                 .isEqualTo("k5");
+        assertThatThrownBy(() -> preview(failingAt.apply("k[35]"))).hasMessageContaining("the candidate has failed");
     }
 
     @Test
