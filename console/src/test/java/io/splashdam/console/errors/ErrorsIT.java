@@ -320,6 +320,18 @@ class ErrorsIT {
         assertThat(values("paid")).containsExactly("5");
     }
 
+    @Test
+    void theNameOfTheInputRecordLeavesTheIdsOfADeduplicationAlone() throws InterruptedException {
+        exchange = "packed";
+        List.of("1", "1", "2").forEach(value -> Records.append(node, "orders", 1, "k", value));
+
+        catchUp(orders -> orders.deduplicate((key, value) -> value, Duration.ofHours(1)));
+
+        assertThat(all("dead")).isEmpty();
+        assertThat(values("paid")).containsExactlyInAnyOrder("1", "2");
+        assertThat(all("paid")).allMatch(record -> record.matches("k=\\d\\[(_sd)?]"));
+    }
+
     private void catchUp(Function<KStream<String, String>, KStream<String, String>> steps) throws InterruptedException {
         try (KafkaStreams application = start(steps)) {
             assertThat(application.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();

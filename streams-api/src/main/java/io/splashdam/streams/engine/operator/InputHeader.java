@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.operator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,17 +13,16 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the position of an input record through repartition topics, for messages and dead letters. Functions never see the
- * header. Each sink has an instance, which is owned by the task's thread.
+ * Carries the position of an input record through repartition topics, for messages and dead letters. It has the form of a
+ * {@link LineHeader} with only a mark, which each version hides from functions and outputs. Each sink has an instance, which is owned
+ * by the task's thread.
  *
  * <pre>
- *   _sdi   offset:8  partition:4  topic
+ *   _sdl   offset:8  partition:4  topic  /
  * </pre>
  */
 public final class InputHeader {
-    /** The key is short, because each repartitioned record has it. */
-    private static final String KEY = "_sdi";
-
+    private static final String KEY = LineHeader.KEY;
     private static final int TOPIC_AT = Long.BYTES + Integer.BYTES;
 
     private final Predicate<String> isRepartition;
@@ -79,7 +79,7 @@ public final class InputHeader {
     }
 
     private static byte[] templateOf(TopicPartition input) {
-        byte[] topic = input.topic().getBytes(UTF_8);
+        byte[] topic = (input.topic() + LineHeader.MARK_END).getBytes(UTF_8);
         return ByteBuffer.allocate(TOPIC_AT + topic.length)
                 .putLong(0)
                 .putInt(input.partition())
@@ -87,20 +87,9 @@ public final class InputHeader {
                 .array();
     }
 
-    /** Moves the header of a repartitioned record to its origin, and returns the other headers. */
-    public static List<Header> take(List<Header> headers, Origin into) {
-        for (int i = headers.size() - 1; i >= 0; i--) {
-            if (KEY.equals(headers.get(i).key())) {
-                into.setInputHeader(headers.get(i));
-                return headers.size() == 1
-                        ? List.of()
-                        : headers.stream()
-                                .filter(header -> !KEY.equals(header.key()))
-                                .toList();
-            }
-        }
-        into.setInputHeader(null);
-        return headers;
+    /** Gives an origin the header of a repartitioned record, if it has one. An inserted exchange has the line of a file instead. */
+    public static void take(List<Header> headers, Origin into) {
+        into.setInputHeader(LineHeader.find(headers) == null ? LineHeader.findAny(headers) : null);
     }
 
     static @Nullable Header withValue(byte @Nullable [] value) {
@@ -113,7 +102,7 @@ public final class InputHeader {
             return null;
         }
         ByteBuffer bytes = ByteBuffer.wrap(value);
-        String topic = new String(value, TOPIC_AT, value.length - TOPIC_AT, UTF_8);
+        String topic = new String(value, TOPIC_AT, value.length - TOPIC_AT - 1, UTF_8);
         return new Position(topic, bytes.getInt(Long.BYTES), bytes.getLong(0));
     }
 }

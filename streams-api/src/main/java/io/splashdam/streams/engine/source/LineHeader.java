@@ -33,7 +33,8 @@ public final class LineHeader {
     private static final char AMBIGUOUS_NUMBER = '?';
     private static final String ROW = "r";
 
-    private static final char MARK_END = '/';
+    /** Ends a mark. A header that ends with it names no line. */
+    public static final char MARK_END = '/';
 
     /** Matches a mark with the six characters of a source's id and a number, or else a file and its line. */
     private static final Pattern PLACE = Pattern.compile("([\\w-]{6})([0-9a-z]{1,12})/.*|(.*):r?(\\d{1,18})[?*]*");

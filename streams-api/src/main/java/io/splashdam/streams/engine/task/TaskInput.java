@@ -293,7 +293,7 @@ public final class TaskInput {
             raw.reuse(timestampMs, PositionHeader.remove(headers), origin);
         }
         if (isRepartition) {
-            raw.reuse(timestampMs, InputHeader.take(raw.headers(), origin), origin);
+            InputHeader.take(headers, origin);
         }
         if (sourceHeader != null) {
             carried = sourceHeader.take(raw, origin) ? origin.partition() : null;
