@@ -25,6 +25,8 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
@@ -173,6 +175,34 @@ class PipelineLettersIT {
                 "offsets.topic.num.partitions=1",
                 "transaction.state.log.num.partitions=1")) {
             repairService(kafka.bootstrap(), true);
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void anIdleServiceDoesNotAskTheControllerForItsReplayTopic() throws Exception {
+        try (Splashdam broker = Splashdam.inMemory();
+                Pipeline pipeline = program().build(LogConnection.to(broker.listen(0), Map.of()))) {
+            URI metrics = broker.console(0).resolve("/metrics");
+            pipeline.serve();
+            assertThat(pipeline.awaitCaughtUp(WAIT)).isTrue();
+            double creations = requests(metrics, "CreateTopics");
+            double descriptions = requests(metrics, "DescribeTopicPartitions");
+
+            await().atMost(WAIT).until(() -> requests(metrics, "DescribeTopicPartitions") >= descriptions + 2);
+
+            assertThat(requests(metrics, "CreateTopics")).isPositive().isEqualTo(creations);
+        }
+    }
+
+    private static double requests(URI metrics, String api) throws IOException {
+        try (InputStream page = metrics.toURL().openStream()) {
+            return new String(page.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("kafka_network_requestmetrics_requests_total"))
+                    .filter(line -> line.contains('"' + api + '"'))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .sum();
         }
     }
 

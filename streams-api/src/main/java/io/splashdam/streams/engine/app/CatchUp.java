@@ -165,7 +165,9 @@ public record CatchUp(Lifecycle app) {
         try {
             return mayWrite
                     && !Profile.isKafkaStreams()
-                    && context.logClient().partitionCount(context.applicationId() + LetterHeaders.TOPIC_SUFFIX) > 0;
+                    && !context.logClient()
+                            .knownTopicId(context.applicationId() + LetterHeaders.TOPIC_SUFFIX)
+                            .isEmpty();
         } catch (LogAccessFailure e) {
             if (LogAccessFailure.isTimeout(e)) {
                 throw e;

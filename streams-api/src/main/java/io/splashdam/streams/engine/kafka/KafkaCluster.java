@@ -184,6 +184,11 @@ public final class KafkaCluster implements LogClient {
     }
 
     @Override
+    public String knownTopicId(String topic) {
+        return topics.knownId(topic);
+    }
+
+    @Override
     public boolean isCreatedAgain(String topic) {
         return topics.isCreatedAgain(topic);
     }

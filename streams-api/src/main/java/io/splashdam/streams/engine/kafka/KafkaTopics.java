@@ -70,7 +70,19 @@ final class KafkaTopics {
 
     /** Implements {@link LogClient#topicId}. */
     String id(String topic) {
-        TopicDescription description = description(topic);
+        return idOf(topic, description(topic));
+    }
+
+    /** Implements {@link LogClient#knownTopicId}. */
+    String knownId(String topic) {
+        Map<String, TopicDescription> found = admin.callOrNull(
+                "describing topic " + topic,
+                client -> client.describeTopics(List.of(topic)).allTopicNames(),
+                UnknownTopicOrPartitionException.class);
+        return idOf(topic, found == null ? null : found.get(topic));
+    }
+
+    private String idOf(String topic, @Nullable TopicDescription description) {
         if (description == null || description.topicId().equals(Uuid.ZERO_UUID)) {
             return "";
         }

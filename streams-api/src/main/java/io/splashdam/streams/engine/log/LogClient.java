@@ -104,6 +104,14 @@ public interface LogClient extends LogConnection {
         return "";
     }
 
+    /**
+     * Returns the same for a topic that usually does not exist, but may miss one that has just been created. To be sure, a cluster's
+     * controller would have to validate a creation, which it logs.
+     */
+    default String knownTopicId(String topic) {
+        return topicId(topic);
+    }
+
     /** Returns true if a topic is known to have been deleted and created again since this client first read it. */
     default boolean isCreatedAgain(String topic) {
         return false;

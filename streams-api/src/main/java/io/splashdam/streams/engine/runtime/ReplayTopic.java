@@ -94,7 +94,7 @@ final class ReplayTopic {
     }
 
     private Page readAfter(Page last) {
-        String id = logClient.topicId(name);
+        String id = logClient.knownTopicId(name);
         if (id.isEmpty()) {
             return Page.NONE;
         }
