@@ -64,6 +64,7 @@ final class ReplayTopic {
             if (createdId == null) {
                 logClient.createTopicIfAbsent(name, 1, Map.of("cleanup.policy", "compact"));
                 createdId = logClient.topicId(name);
+                isDenied = false;
             }
         } catch (LogAccessFailure e) {
             if (LogAccessFailure.isTimeout(e)) {
@@ -78,12 +79,20 @@ final class ReplayTopic {
     /** Returns the records that follow a page, or null if they cannot be read now. */
     @Nullable
     Page read(Page last) {
+        String id = "";
         try {
-            return isDenied ? Page.NONE : readAfter(last);
+            id = isDenied ? "" : logClient.knownTopicId(name);
+            return id.isEmpty() ? Page.NONE : readAfter(last, id);
         } catch (RuntimeException e) {
-            // Without the permission to see the topic, the application cannot have created it.
             if (e.getCause() instanceof AuthorizationException) {
                 isDenied = true;
+                // Without the permission to see the topic, the application cannot have created it.
+                if (!id.isEmpty()) {
+                    log.warn(
+                            "Replayed dead letters wait; allow all operations on topic {}, and restart: {}",
+                            name,
+                            e.getMessage());
+                }
                 return Page.NONE;
             }
             if (!Thread.currentThread().isInterrupted()) {
@@ -93,11 +102,7 @@ final class ReplayTopic {
         }
     }
 
-    private Page readAfter(Page last) {
-        String id = logClient.knownTopicId(name);
-        if (id.isEmpty()) {
-            return Page.NONE;
-        }
+    private Page readAfter(Page last, String id) {
         var partition = new TopicPartition(name, 0);
         long from = id.equals(last.topicId()) ? last.next() : 0;
         long logEnd = logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
