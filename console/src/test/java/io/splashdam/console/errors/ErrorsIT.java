@@ -293,6 +293,17 @@ class ErrorsIT {
     }
 
     @Test
+    void aRecordThatIsTooLargeForItsLetterIsStillSkipped() throws InterruptedException {
+        Records.append(node, "orders", 1, "k", "v");
+
+        catchUp(orders -> orders.flatMapValues(value -> List.of(value.repeat(9 << 20), "1"))
+                .mapValues(value -> "" + 1 / (value.equals("1") ? 1 : 0)));
+
+        assertThat(values("paid")).containsExactly("1");
+        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("too large");
+    }
+
+    @Test
     void aLetterReturnsToItsTopicIfItsStepCanNoLongerBeFound() throws InterruptedException {
         Function<KStream<String, String>, KStream<String, String>> split =
                 orders -> orders.flatMapValues(value -> List.of(value, "1"));

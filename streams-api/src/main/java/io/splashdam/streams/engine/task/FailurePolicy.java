@@ -38,6 +38,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
@@ -388,7 +389,15 @@ final class FailurePolicy implements OperatorFailureHandler {
                     () -> ", " + cause.getClass().getName(),
                     () -> remedyOf(deadLetters));
         }
-        deadLetters.forEach(letter -> write(in == null ? letter : letters().complete(letter, node, in)));
+        deadLetters.forEach(letter -> write(in == null ? letter : completed(letter, node, in)));
+    }
+
+    /** What a replay needs must not make a letter too large for its topic. */
+    private ProducerRecord<byte[], byte[]> completed(ProducerRecord<byte[], byte[]> letter, String node, Row in) {
+        ProducerRecord<byte[], byte[]> whole = letters().complete(letter, node, in);
+        boolean isTooLarge = whole.headers().lastHeader(LetterHeaders.ENTRY) != null
+                && topicOf(whole).refusal(rowOf(whole)) instanceof RecordTooLargeException;
+        return isTooLarge ? LetterWriter.withoutEntry(whole) : whole;
     }
 
     private static String remedyOf(List<ProducerRecord<byte[], byte[]>> deadLetters) {
@@ -399,8 +408,16 @@ final class FailurePolicy implements OperatorFailureHandler {
 
     /** Writes a dead letter as it is. */
     void write(ProducerRecord<byte[], byte[]> letter) {
-        Outputs.TopicOutput topic = deadLetterTopics.computeIfAbsent(letter.topic(), outputs::topic);
+        Outputs.TopicOutput topic = topicOf(letter);
         Integer chosen = letter.partition();
+        topic.append(chosen != null ? chosen : partition(letter.key(), topic), rowOf(letter));
+    }
+
+    private Outputs.TopicOutput topicOf(ProducerRecord<byte[], byte[]> letter) {
+        return deadLetterTopics.computeIfAbsent(letter.topic(), outputs::topic);
+    }
+
+    private Row rowOf(ProducerRecord<byte[], byte[]> letter) {
         Long timestamp = letter.timestamp();
         Row row = Row.reusable();
         row.key().wrapBytes(letter.key());
@@ -409,7 +426,7 @@ final class FailurePolicy implements OperatorFailureHandler {
                 timestamp != null ? timestamp : taskProgress.wallClockMs(),
                 List.of(letter.headers().toArray()),
                 null);
-        topic.append(chosen != null ? chosen : partition(letter.key(), topic), row);
+        return row;
     }
 
     private int partition(byte @Nullable [] key, SinkTarget topic) {

@@ -36,6 +36,8 @@ final class LetterWriter {
             "The step keeps its records, so a replay would repeat other results. Recalculate instead.";
     private static final String NO_SERDE =
             "No serde of the application can store the record that the step has received. Recalculate instead.";
+    private static final String TOO_LARGE =
+            "The record that the step has received was too large for the dead letter topic. Recalculate instead.";
 
     private final ProcessorTopology topology;
     private final SubTopology stage;
@@ -191,6 +193,11 @@ final class LetterWriter {
                 .add(LetterHeaders.ENTRY, entry.encode())
                 .add(LetterHeaders.TO, (topic + "/" + id).getBytes(UTF_8));
         return letter;
+    }
+
+    /** Returns a smaller copy of a completed letter, which cannot be replayed. */
+    static ProducerRecord<byte[], byte[]> withoutEntry(ProducerRecord<byte[], byte[]> letter) {
+        return withObstacle(with(letter, letter.key(), letter.value(), letter.headers()), TOO_LARGE);
     }
 
     private static ProducerRecord<byte[], byte[]> withObstacle(ProducerRecord<byte[], byte[]> letter, String text) {
