@@ -123,6 +123,41 @@ class PipelineLettersIT {
     }
 
     @Test
+    @Tag("soak")
+    void aLetterThatFailsAgainReturnsAndCanBeReplayedOnceMore() throws Exception {
+        Path shops = Files.writeString(temp.resolve("shops.csv"), "id,city\na,Oslo\n");
+        Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n3,a,5\n");
+        try (Splashdam log = Splashdam.inMemory()) {
+            Supplier<Pipeline> program = () -> program()
+                    .source("shops", DataFiles.mirror(shops).as(CsvLines.of("id")))
+                    .source("orders", DataFiles.mirror(orders).as(CsvLines.of("id")))
+                    .build(Embedded.on(log));
+            var api = new Api(log.console(0));
+            for (int attempt = 0; attempt < 2; attempt++) {
+                try (Pipeline pipeline = program.get()) {
+                    pipeline.serve();
+                    // The decision also holds for the replayed record.
+                    if (attempt == 0) {
+                        pipeline.skip(await().atMost(WAIT)
+                                .until(pipeline::paused, all -> !all.isEmpty())
+                                .getFirst());
+                    }
+                    assertThat(pipeline.awaitCaughtUp(WAIT)).isTrue();
+                    expectTotals(pipeline, 105);
+                }
+                api.post("errors/" + LETTERS + "/replay", ErrorsIT.select(api, 1))
+                        .json();
+            }
+
+            isCorrected = true;
+            try (Pipeline pipeline = program.get()) {
+                pipeline.run();
+                expectTotals(pipeline, 75);
+            }
+        }
+    }
+
+    @Test
     void aLetterEntersATaskThatAWorkerRuns() throws Exception {
         Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n");
         Supplier<PipelineBuilder> program = () -> Pipeline.builder("shop")
