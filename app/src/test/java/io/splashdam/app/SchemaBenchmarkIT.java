@@ -17,10 +17,12 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.serialization.Serdes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generates load for topics that other programs write with Avro and Protobuf. */
+@Tag("soak")
 class SchemaBenchmarkIT {
     public record Order(String shop, long cents, Instant placed) {}
 

@@ -85,6 +85,7 @@ class BenchmarkIT {
 
     /** The refunds belong to the last tenth of the orders, and the table has event times. */
     @Test
+    @Tag("soak")
     void partnersOfAJoinMeetAndALookupTableIsReadOnce() throws IOException {
         Instant start = Instant.parse("2026-03-02T09:00:00.001Z");
         IntFunction<String> line = id -> id + "," + start.plusSeconds(id) + "\n";

@@ -304,6 +304,7 @@ class ErrorsIT {
     }
 
     @Test
+    @Tag("soak")
     void aLetterReturnsToItsTopicIfItsStepCanNoLongerBeFound() throws InterruptedException {
         Function<KStream<String, String>, KStream<String, String>> split =
                 orders -> orders.flatMapValues(value -> List.of(value, "1"));

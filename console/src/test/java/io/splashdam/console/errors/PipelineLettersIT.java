@@ -95,6 +95,7 @@ class PipelineLettersIT {
     }
 
     @Test
+    @Tag("soak")
     void aCommandReplaysAfterABoundedRun() throws Exception {
         Path shops = Files.writeString(temp.resolve("shops.csv"), "id,city\na,Oslo\n");
         Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n3,a,5\n");
@@ -158,6 +159,7 @@ class PipelineLettersIT {
     }
 
     @Test
+    @Tag("soak")
     void aLetterEntersATaskThatAWorkerRuns() throws Exception {
         Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n");
         Supplier<PipelineBuilder> program = () -> Pipeline.builder("shop")

@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Looks at a pipeline through the console of one of its processes. */
+@Tag("soak")
 class SeveralProcessesIT {
     private static final Duration WAIT = Duration.ofSeconds(30);
     private static final String STEPS = "streams/shop-copy/";
