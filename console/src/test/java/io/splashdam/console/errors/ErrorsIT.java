@@ -293,6 +293,18 @@ class ErrorsIT {
     }
 
     @Test
+    void aRecordThatIsTooLargeForItsLetterIsStillSkipped() throws InterruptedException {
+        Records.append(node, "orders", 1, "k", "v");
+
+        catchUp(orders -> orders.flatMapValues(value -> List.of(value.repeat(9 << 20), "1"))
+                .mapValues(value -> "" + 1 / (value.equals("1") ? 1 : 0)));
+
+        assertThat(values("paid")).containsExactly("1");
+        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("too large");
+    }
+
+    @Test
+    @Tag("soak")
     void aLetterReturnsToItsTopicIfItsStepCanNoLongerBeFound() throws InterruptedException {
         Function<KStream<String, String>, KStream<String, String>> split =
                 orders -> orders.flatMapValues(value -> List.of(value, "1"));
@@ -318,6 +330,18 @@ class ErrorsIT {
                 .mapValues(ErrorsIT::parse));
 
         assertThat(values("paid")).containsExactly("5");
+    }
+
+    @Test
+    void theNameOfTheInputRecordLeavesTheIdsOfADeduplicationAlone() throws InterruptedException {
+        exchange = "packed";
+        List.of("1", "1", "2").forEach(value -> Records.append(node, "orders", 1, "k", value));
+
+        catchUp(orders -> orders.deduplicate((key, value) -> value, Duration.ofHours(1)));
+
+        assertThat(all("dead")).isEmpty();
+        assertThat(values("paid")).containsExactlyInAnyOrder("1", "2");
+        assertThat(all("paid")).allMatch(record -> record.matches("k=\\d\\[(_sd)?]"));
     }
 
     private void catchUp(Function<KStream<String, String>, KStream<String, String>> steps) throws InterruptedException {

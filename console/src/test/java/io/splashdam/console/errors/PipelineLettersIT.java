@@ -24,6 +24,8 @@ import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import io.splashdam.streams.kstream.Materialized;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
@@ -93,6 +95,7 @@ class PipelineLettersIT {
     }
 
     @Test
+    @Tag("soak")
     void aCommandReplaysAfterABoundedRun() throws Exception {
         Path shops = Files.writeString(temp.resolve("shops.csv"), "id,city\na,Oslo\n");
         Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n3,a,5\n");
@@ -121,6 +124,42 @@ class PipelineLettersIT {
     }
 
     @Test
+    @Tag("soak")
+    void aLetterThatFailsAgainReturnsAndCanBeReplayedOnceMore() throws Exception {
+        Path shops = Files.writeString(temp.resolve("shops.csv"), "id,city\na,Oslo\n");
+        Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n3,a,5\n");
+        try (Splashdam log = Splashdam.inMemory()) {
+            Supplier<Pipeline> program = () -> program()
+                    .source("shops", DataFiles.mirror(shops).as(CsvLines.of("id")))
+                    .source("orders", DataFiles.mirror(orders).as(CsvLines.of("id")))
+                    .build(Embedded.on(log));
+            var api = new Api(log.console(0));
+            for (int attempt = 0; attempt < 2; attempt++) {
+                try (Pipeline pipeline = program.get()) {
+                    pipeline.serve();
+                    // The decision also holds for the replayed record.
+                    if (attempt == 0) {
+                        pipeline.skip(await().atMost(WAIT)
+                                .until(pipeline::paused, all -> !all.isEmpty())
+                                .getFirst());
+                    }
+                    assertThat(pipeline.awaitCaughtUp(WAIT)).isTrue();
+                    expectTotals(pipeline, 105);
+                }
+                api.post("errors/" + LETTERS + "/replay", ErrorsIT.select(api, 1))
+                        .json();
+            }
+
+            isCorrected = true;
+            try (Pipeline pipeline = program.get()) {
+                pipeline.run();
+                expectTotals(pipeline, 75);
+            }
+        }
+    }
+
+    @Test
+    @Tag("soak")
     void aLetterEntersAStatelessTaskWithSeveralThreads() throws Exception {
         Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n");
         Supplier<PipelineBuilder> program = () -> Pipeline.builder("shop")
@@ -173,6 +212,34 @@ class PipelineLettersIT {
                 "offsets.topic.num.partitions=1",
                 "transaction.state.log.num.partitions=1")) {
             repairService(kafka.bootstrap(), true);
+        }
+    }
+
+    @Test
+    @Tag("soak")
+    void anIdleServiceDoesNotAskTheControllerForItsReplayTopic() throws Exception {
+        try (Splashdam broker = Splashdam.inMemory();
+                Pipeline pipeline = program().build(LogConnection.to(broker.listen(0), Map.of()))) {
+            URI metrics = broker.console(0).resolve("/metrics");
+            pipeline.serve();
+            assertThat(pipeline.awaitCaughtUp(WAIT)).isTrue();
+            double creations = requests(metrics, "CreateTopics");
+            double descriptions = requests(metrics, "DescribeTopicPartitions");
+
+            await().atMost(WAIT).until(() -> requests(metrics, "DescribeTopicPartitions") >= descriptions + 2);
+
+            assertThat(requests(metrics, "CreateTopics")).isPositive().isEqualTo(creations);
+        }
+    }
+
+    private static double requests(URI metrics, String api) throws IOException {
+        try (InputStream page = metrics.toURL().openStream()) {
+            return new String(page.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("kafka_network_requestmetrics_requests_total"))
+                    .filter(line -> line.contains('"' + api + '"'))
+                    .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .sum();
         }
     }
 
