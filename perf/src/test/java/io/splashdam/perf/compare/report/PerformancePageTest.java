@@ -35,7 +35,7 @@ class PerformancePageTest {
                 "pipelines",
                         pipelines(pipelines, "time", "cpu_time", "peak_memory", "disk_written", "disk_left") + "\n"
                                 + origin(pipelines),
-                "lead", pipelines(pipelines, "time", "peak_memory", "disk_left"),
+                "lead", lead(pipelines),
                 "commit",
                         "`perf/measure` has produced the following figures at commit %s on %.10s. Machine: %s.\n"
                                 .formatted(
@@ -96,6 +96,22 @@ class PerformancePageTest {
             table.append(row("", "**ratio of times**", "", ratio(heap, "time"), ratio(rocksDb, "time")));
         }
         return table + "\nA ratio is Splashdam's time divided by Flink's, as the median over pairs of runs.\n";
+    }
+
+    /** Returns a table with one row for each job. */
+    private static String lead(Report report) {
+        String flink = "÷ " + report.other().name() + ", heap";
+        var table = table(report, "pipeline", "time, s", flink, "÷ Flink, RocksDB", "memory ÷ Flink, heap");
+        for (String job : List.of("sums", "revenue", "delays")) {
+            Result heap = result(report, "pipeline-" + job + "-heap");
+            table.append(row(
+                    heap.title().replaceFirst(",.*", ""),
+                    Wording.median(figure(heap, "time").splashdam()),
+                    ratio(heap, "time"),
+                    ratio(result(report, "pipeline-" + job + "-rocksdb"), "time"),
+                    ratio(heap, "peak_memory")));
+        }
+        return table + "\nThe ratios are medians over pairs of runs. Below 1, Splashdam needs less.\n";
     }
 
     private static String origin(Report report) throws IOException {
