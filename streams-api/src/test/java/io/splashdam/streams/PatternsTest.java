@@ -28,6 +28,8 @@ import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests {@code match} in the test driver. An event such as {@code f3} has a kind, and its minute after noon. */
 class PatternsTest {
@@ -96,6 +98,85 @@ class PatternsTest {
         pipe("a0 b2 y3 a5 w1 x6");
 
         assertThat(results()).containsExactly("{asked=[b2], answered=[y3]} at 3", "{asked=[a5], answered=[x6]} at 6");
+    }
+
+    @Test
+    void aLateOrderWhosePaymentMayBeForgottenIsNotUnpaid() {
+        start(ordered().notFollowedBy("paid", is("p")).within(ofMinutes(10)));
+        pipe("p5 o3 o6");
+        driver.advanceWallClockTime(ofMinutes(20));
+
+        assertThat(results()).containsExactly("{ordered=[o6]} at 16");
+        assertThatNothingIsStored();
+    }
+
+    @Test
+    void aLateOrderIsNotIncompleteIfItsPaymentMayHaveLeftWithAnotherMatch() {
+        var matches = input().match(ordered()
+                .followedBy("paid", is("p"))
+                .within(ofMinutes(10))
+                .overlapping());
+        start(matches.incomplete().mapValues(match -> "unpaid " + match.all()));
+        pipe("o4 p5 o3 o6");
+        driver.advanceWallClockTime(ofMinutes(20));
+
+        assertThat(results()).containsExactly("unpaid [o6] at 16");
+    }
+
+    @ParameterizedTest
+    @MethodSource("pairsWithNothingBetween")
+    void aLateEventBeginsNoMatchThatAForgottenOneMayRefuteAndTakesNoEventsFromOthers(PatternBuilder<String> pair) {
+        start(pair.within(ofMinutes(10)));
+        pipe("x2 f1 f3 f4");
+
+        assertThat(results()).singleElement().asString().contains("f3", "f4").doesNotContain("f1");
+    }
+
+    static Stream<PatternBuilder<String>> pairsWithNothingBetween() {
+        return Stream.of(
+                failed().next("again", is("f")),
+                failed().times(2).consecutive(),
+                failed().notFollowedBy("other", is("x")).followedBy("again", is("f")));
+    }
+
+    @Test
+    void aLateEventContinuesNoMatchThatAForgottenOneMayRefute() {
+        start(ordered()
+                .followedBy("paid", is("p"))
+                .notFollowedBy("shipped", is("s"))
+                .within(ofMinutes(10)));
+        pipe("o0 s5 p3");
+        driver.advanceWallClockTime(ofMinutes(20));
+
+        assertThat(results()).isEmpty();
+    }
+
+    @Test
+    void aLateEventCanEndAMatchWhateverWasForgottenAfterIt() {
+        start(ordered()
+                .notFollowedBy("withdrawn", is("w"))
+                .followedBy("paid", is("p"))
+                .within(ofMinutes(10)));
+        pipe("o0 x5 p3");
+
+        assertThat(results()).containsExactly("{ordered=[o0], paid=[p3]} at 3");
+    }
+
+    @Test
+    void aMatchThatNeedsNoAbsenceCanBeginBeforeAForgottenEvent() {
+        start(GUESSED);
+        pipe("x5 f0 f1 f2 p3");
+
+        assertThat(results()).containsExactly("{failed=[f0, f1, f2], passed=[p3]} at 3");
+    }
+
+    @Test
+    void aLateOrderIsUnpaidIfNoNewerEventIsForgotten() {
+        start(ordered().notFollowedBy("paid", is("p")).within(ofMinutes(10)));
+        pipe("p1 o5 o1");
+        driver.advanceWallClockTime(ofMinutes(20));
+
+        assertThat(results()).containsExactly("{ordered=[o1]} at 11", "{ordered=[o5]} at 15");
     }
 
     @Test
@@ -271,6 +352,10 @@ class PatternsTest {
 
     private static PatternBuilder<String> failed() {
         return Pattern.begin("failed", is("f"));
+    }
+
+    private static PatternBuilder<String> ordered() {
+        return Pattern.begin("ordered", is("o"));
     }
 
     private static Predicate<String> is(String kind) {

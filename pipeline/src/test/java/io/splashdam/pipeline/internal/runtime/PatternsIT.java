@@ -7,6 +7,7 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.PipelinePlan;
 import io.splashdam.pipeline.RunOptions;
+import io.splashdam.streams.DroppedRecords;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
@@ -86,6 +87,30 @@ class PatternsIT {
         assertThat(plan(guessed(3, "accepted")).recalculation().differences()).isNotEmpty();
     }
 
+    @Test
+    void aFailureWhoseSuccessAnEarlierRunHasForgottenIsLateAlsoAfterARescale() throws Exception {
+        Pattern<String> pattern = Pattern.<String>begin("failed", attempt -> attempt.startsWith("failed"))
+                .notFollowedBy("passed", attempt -> attempt.startsWith("passed"))
+                .within(Duration.ofMinutes(10));
+        writeForEachCard("passed", 5);
+        run(pattern, new RunOptions().closeWindows());
+        try (Pipeline pipeline = definition(pattern).build(Embedded.on(splashdam))) {
+            pipeline.rescale(6);
+        }
+        writeForEachCard("failed", 3);
+        writeForEachCard("failed", 6);
+
+        try (Pipeline pipeline =
+                definition(pattern).set("late.records.max.percent", 100).build(Embedded.on(splashdam))) {
+            var _ = pipeline.run(new RunOptions().closeWindows());
+            assertThat(pipeline.app("watch").droppedRecords()).singleElement().satisfies(late -> {
+                assertThat(late.cause()).isEqualTo(DroppedRecords.Cause.LATE_FOR_RESULT);
+                assertThat(late.count()).isEqualTo(CARDS);
+            });
+        }
+        assertThat(alerts()).hasSize(CARDS).allMatch(alert -> alert.contains("{failed=[failed 6]}"));
+    }
+
     private static Pattern<String> guessed(int failures, String success) {
         return Pattern.<String>begin("failed", attempt -> attempt.startsWith("failed"))
                 .atLeast(failures)
@@ -121,6 +146,14 @@ class PatternsIT {
                         attempt.getKey(),
                         attempt.getValue().value(),
                         attempt.getValue().timeMs());
+            }
+        }
+    }
+
+    private void writeForEachCard(String kind, int minute) {
+        try (var writer = TopicWriter.of(splashdam, "attempts", TEXT, TEXT)) {
+            for (int card = 0; card < CARDS; card++) {
+                var _ = writer.write("card" + card, kind + " " + minute, START_MS + minute * 60_000L);
             }
         }
     }

@@ -26,6 +26,9 @@ public final class Automaton {
     /** True if a condition sees earlier events. Branches then track their events, and no two of them have the same future. */
     final boolean seesMatch;
 
+    /** True if an event between those of a match, or after them, can refute it. */
+    private final boolean needsAbsence;
+
     private final List<PatternStep<Object>> steps;
     private final TakenEvents noEvents;
 
@@ -42,6 +45,8 @@ public final class Automaton {
         this.withinMs = Math.min(pattern.duration().toMillis(), MAX_DURATION.toMillis());
         this.isOverlapping = pattern.isOverlapping();
         this.seesMatch = steps.stream().anyMatch(PatternStep::seesMatch);
+        this.needsAbsence =
+                steps.stream().anyMatch(step -> step.isConsecutive() || step.succession() != Succession.FOLLOWED_BY);
         this.noEvents = new TakenEvents(steps.stream().map(PatternStep::name).toList());
         this.end = steps.size();
         this.forbiddenSteps = IntStream.range(0, end)
@@ -65,8 +70,8 @@ public final class Automaton {
     /** Returns the branches of the attempt that an event begins. */
     List<Branch> begin(Event event, boolean tracksEvents) {
         List<Branch> next = new ArrayList<>(2);
-        var _ = offer(new Branch(-1, 0, successors[0], tracksEvents ? noEvents : null), event, next);
-        return isComplete(next) ? List.of(next.getLast()) : next;
+        var _ = offer(new Branch(-1, 0, successors[0], false, tracksEvents ? noEvents : null), event, next);
+        return isComplete(next) ? List.of(next.getLast()) : changedBy(event, next);
     }
 
     /** Returns the branches after an event. This is the same list if the event is irrelevant. */
@@ -83,10 +88,20 @@ public final class Automaton {
             if (left == branch.awaited()) {
                 add(branch, next);
             } else if (left != 0) {
-                add(new Branch(branch.step(), branch.count(), left, branch.taken()), next);
+                add(branch.withAwaited(left), next);
             }
         }
-        return isRelevant ? next : branches;
+        return isRelevant ? changedBy(event, next) : branches;
+    }
+
+    /** The forgotten events were irrelevant to an attempt only as it was before a late event changed it. */
+    private static List<Branch> changedBy(Event event, List<Branch> branches) {
+        return event.precedesGap ? branches.stream().map(Branch::withGap).toList() : branches;
+    }
+
+    /** Returns false if a forgotten event may refute the match of a branch. */
+    boolean isCertain(Branch branch) {
+        return !needsAbsence || !branch.hasGap();
     }
 
     static boolean isComplete(List<Branch> branches) {
@@ -116,6 +131,7 @@ public final class Automaton {
                 index,
                 step.max() == PatternStep.UNLIMITED ? Math.min(count, step.min()) : count,
                 isComplete ? 0 : awaited,
+                branch.hasGap(),
                 branch.taken() == null ? null : new TakenEvents(branch.taken(), index, event));
     }
 

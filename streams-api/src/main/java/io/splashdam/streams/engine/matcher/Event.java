@@ -6,15 +6,20 @@ import io.splashdam.streams.pattern.PatternStep;
 public final class Event {
     final long number;
     final long timeMs;
+    final boolean precedesGap;
 
     private Object value;
     private long testedSteps;
     private long fittingSteps;
 
-    /** @param number grows by one with each event that the key keeps */
-    public Event(long number, long timeMs, Object value) {
+    /**
+     * @param number grows by one with each event that the key keeps
+     * @param precedesGap true if the event is late, and events after it may have been forgotten
+     */
+    public Event(long number, long timeMs, boolean precedesGap, Object value) {
         this.number = number;
         this.timeMs = timeMs;
+        this.precedesGap = precedesGap;
         this.value = value;
     }
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Holds the attempts of one key, and reports them in the order of their first events. A match ends all attempts that have begun up to its last
  * event. In an overlapping pattern it ends none, and so need not wait for older attempts.
  *
+ * <p>An attempt with a {@linkplain Branch#hasGap gap} reports nothing that depends on an absence, and then ends no other attempt.
+ *
  * <p>The state follows from the relevant events since {@link #firstNeeded} and from {@link #incompleteUpTo}, so only these have to be stored.
  * Events must come in the order of their times. Pure. Owned by the task's thread.
  */
@@ -69,6 +71,8 @@ public final class KeyMatcher {
         if (automaton.isOverlapping) {
             List<Attempt> complete = new ArrayList<>(0);
             cohorts.apply(move, begun, cohort -> collect(cohort, complete));
+            complete.removeIf(
+                    attempt -> !automaton.isCertain(attempt.cohort().branches.getFirst()));
             complete.sort(Comparator.comparingLong(attempt -> attempt.first.number));
             complete.forEach(attempt -> findings.accept(new Finding(attempt.eventsOf(0, automaton), true)));
         } else {
@@ -114,12 +118,13 @@ public final class KeyMatcher {
     private long report(Attempt attempt, Consumer<Finding> findings) {
         Cohort cohort = attempt.cohort();
         int matching = cohort.isComplete() ? 0 : automaton.indexAwaitingEnd(cohort.branches);
-        if (matching >= 0) {
+        if (matching >= 0 && automaton.isCertain(cohort.branches.get(matching))) {
             TakenEvents match = attempt.eventsOf(matching, automaton);
             findings.accept(new Finding(match, true));
             return match.lastNumber();
         }
-        if (reportsIncomplete && (automaton.isOverlapping || attempt.first.number > incompleteUpTo)) {
+        boolean isIncomplete = matching < 0 && !cohort.branches.getFirst().hasGap();
+        if (reportsIncomplete && isIncomplete && (automaton.isOverlapping || attempt.first.number > incompleteUpTo)) {
             TakenEvents partial = attempt.eventsOf(0, automaton);
             findings.accept(new Finding(partial, false));
             incompleteUpTo = partial.lastNumber();

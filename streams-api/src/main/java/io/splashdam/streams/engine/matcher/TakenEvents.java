@@ -49,7 +49,9 @@ final class TakenEvents implements Match<Object> {
         for (TakenEvents each : backwards.reversed()) {
             Event event = present(each.last);
             mapped = new TakenEvents(
-                    mapped, each.step, new Event(event.number, event.timeMs, mapper.apply(event.value())));
+                    mapped,
+                    each.step,
+                    new Event(event.number, event.timeMs, event.precedesGap, mapper.apply(event.value())));
         }
         return mapped;
     }

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.pattern;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.matcher.KeyMatcher;
+import io.splashdam.streams.engine.timer.ForgottenTime;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,10 +37,10 @@ final class EventLog {
     private long blockBytes;
 
     /** @param buffer shared by the keys of a task */
-    record Stores(RawStore states, RawStore blocks, ByteSink buffer) {}
+    record Stores(RawStore states, RawStore blocks, ForgottenTime forgotten, ByteSink buffer) {}
 
     /** @param end the number after that of its last event */
-    private record Block(long first, long end, long valueBytes) {}
+    private record Block(long first, long end, long lastMs, long valueBytes) {}
 
     /** Creates a log without events. */
     EventLog(Stores stores, byte[] key) {
@@ -95,7 +96,8 @@ final class EventLog {
     }
 
     private void addBlock(long number, List<KeptEvent> events) {
-        blocks.add(new Block(number, number + events.size(), KeptEvent.valueBytes(events)));
+        blocks.add(new Block(
+                number, number + events.size(), events.getLast().timestampMs(), KeptEvent.valueBytes(events)));
         blockBytes += blocks.getLast().valueBytes;
     }
 
@@ -136,6 +138,9 @@ final class EventLog {
     }
 
     private void removeBefore(long number) {
+        if (number > first) {
+            stores.forgotten.add(latestTimeMs(number - 1));
+        }
         first = number;
         while (!blocks.isEmpty() && blocks.getFirst().end <= number) {
             delete(blocks.removeFirst());
@@ -144,6 +149,16 @@ final class EventLog {
             recent.subList(0, (int) (number - firstRecent)).clear();
             firstRecent = number;
         }
+    }
+
+    /** Returns the time of an event, or the last time of its block, which then need not be read. */
+    private long latestTimeMs(long number) {
+        for (Block block : blocks) {
+            if (number < block.end) {
+                return block.lastMs;
+            }
+        }
+        return recent.get((int) (number - firstRecent)).timestampMs();
     }
 
     private void delete(Block block) {

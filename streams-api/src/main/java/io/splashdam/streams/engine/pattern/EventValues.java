@@ -17,8 +17,8 @@ final class EventValues {
         this.buffer = buffer;
     }
 
-    KeptEvent toKeep(Field value, long timeMs) {
-        return new KeptEvent(true, timeMs, value.toArray(codec, buffer));
+    KeptEvent toKeep(Field value, long timeMs, boolean precedesGap) {
+        return new KeptEvent(true, precedesGap, timeMs, value.toArray(codec, buffer));
     }
 
     Field fieldOf(KeptEvent event) {
@@ -35,6 +35,6 @@ final class EventValues {
 
     /** Returns an equal value that may be given to another operator. */
     Object detach(Object value) {
-        return canShare(value) || codec.hasImmutableObjects() ? value : valueOf(toKeep(Field.of(value), 0));
+        return canShare(value) || codec.hasImmutableObjects() ? value : valueOf(toKeep(Field.of(value), 0, false));
     }
 }

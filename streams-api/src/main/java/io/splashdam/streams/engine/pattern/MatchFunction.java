@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.matcher.KeyMatcher;
 import io.splashdam.streams.engine.matcher.Move;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
+import io.splashdam.streams.engine.timer.ForgottenTime;
 import io.splashdam.streams.engine.timer.KeyCall;
 import io.splashdam.streams.engine.timer.KeyFunction;
 import io.splashdam.streams.engine.timer.KeyTimers.Timer;
@@ -33,6 +34,7 @@ public final class MatchFunction implements KeyFunction {
     private static final String CLEANUP = "cleanup";
 
     private final Pattern<Object> pattern;
+    private final ForgottenTime forgotten;
     private final EventValues values;
     private final Replays replays;
     private final KeyLoader loader;
@@ -41,8 +43,9 @@ public final class MatchFunction implements KeyFunction {
     public MatchFunction(
             Pattern<Object> pattern, boolean reportsIncomplete, OperatorContext context, TimerOperator.Config config) {
         this.pattern = pattern;
+        this.forgotten = new ForgottenTime(context.progress(), config);
         RawStore states = context.store(config.stateStore());
-        var stores = new EventLog.Stores(states, context.store(blockStore(config)), new ByteSink(256));
+        var stores = new EventLog.Stores(states, context.store(blockStore(config)), forgotten, new ByteSink(256));
         this.values = new EventValues(context.storeValueCodec(config.queueStore()), stores.buffer());
         this.replays = new Replays(new Automaton(pattern), reportsIncomplete, values);
         this.loader = new KeyLoader(context, context.storeKeyCodec(config.stateStore()), stores, replays);
@@ -59,7 +62,7 @@ public final class MatchFunction implements KeyFunction {
         long timeMs = call.eventTime().toEpochMilli();
         boolean isKept = true;
         if (key.log.size() > 0 && timeMs < key.log.lastMs()) {
-            insert(values.toKeep(value, timeMs), key, call);
+            insert(values.toKeep(value, timeMs, precedesGap(timeMs)), key, call);
         } else {
             isKept = append(value, timeMs, key, call);
         }
@@ -69,18 +72,24 @@ public final class MatchFunction implements KeyFunction {
         }
     }
 
+    /** A record follows the forgotten ones of its own time, because it has been read after them. */
+    private boolean precedesGap(long timeMs) {
+        return timeMs < forgotten.timeMs();
+    }
+
     /** Returns false if the record is irrelevant. */
     private boolean append(Field value, long timeMs, OpenKey key, KeyCall call) {
         Object object = Objects.requireNonNull(value.get());
-        Event event = new Event(key.log.next(), timeMs, object);
+        Event event = new Event(key.log.next(), timeMs, precedesGap(timeMs), object);
         Move move = key.matcher.plan(event, true);
         if (move == null) {
+            forgotten.add(timeMs);
             return false;
         }
         if (move.exceeds(pattern.limit())) {
             throw limitExceeded();
         }
-        KeptEvent kept = values.toKeep(value, timeMs);
+        KeptEvent kept = values.toKeep(value, timeMs, precedesGap(timeMs));
         if (!values.canShare(object)) {
             event.replaceValue(values.valueOf(kept));
         }
@@ -100,7 +109,7 @@ public final class MatchFunction implements KeyFunction {
         for (long number : key.matcher.reportedBeginnings()) {
             int at = (int) (number - first);
             KeptEvent reported = events.get(at);
-            events.set(at, new KeptEvent(false, reported.timestampMs(), reported.value()));
+            events.set(at, new KeptEvent(false, reported.precedesGap(), reported.timestampMs(), reported.value()));
             unchanged = Math.min(unchanged, at);
         }
         events.add(index, late);

@@ -25,7 +25,7 @@ record Replays(Automaton automaton, boolean reportsIncomplete, EventValues value
         KeyMatcher matcher = new KeyMatcher(automaton, reportsIncomplete, incompleteUpTo);
         for (int index = 0; index < events.size(); index++) {
             KeptEvent kept = events.get(index);
-            Event event = new Event(first + index, kept.timestampMs(), values.valueOf(kept));
+            Event event = new Event(first + index, kept.timestampMs(), kept.precedesGap(), values.valueOf(kept));
             Move move = null;
             try {
                 move = matcher.plan(event, kept.mayBegin());

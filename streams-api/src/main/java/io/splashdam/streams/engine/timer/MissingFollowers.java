@@ -12,7 +12,6 @@ import io.splashdam.streams.engine.time.TimerClock;
 import io.splashdam.streams.engine.timer.KeyTimers.Timer;
 import io.splashdam.streams.engine.timer.KeyTimers.Waiting;
 import io.splashdam.streams.engine.topology.OperatorKind;
-import io.splashdam.streams.engine.watermark.OperatorTimes;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Function;
@@ -35,10 +34,8 @@ public final class MissingFollowers implements KeyFunction {
     private final long keptMs;
     private final Codec<?> values;
     private final TimerClock clock;
+    private final ForgottenTime forgotten;
     private final ByteSink buffer = new ByteSink(256);
-
-    /** The time of the newest follower that the task has removed. */
-    private long forgottenMs = FollowerState.NONE;
 
     /** True if the last record that was no follower could not be decided. */
     private boolean wasUndecided;
@@ -51,11 +48,7 @@ public final class MissingFollowers implements KeyFunction {
         this.values = context.storeValueCodec(config.queueStore());
         TaskProgress progress = context.progress();
         this.clock = progress.clock().timerClock(context.name());
-        progress.operatorTimes()
-                .keepAside(
-                        progress.storedName(config.stateStore()) + OperatorTimes.FORGOTTEN,
-                        () -> forgottenMs,
-                        this::onForgotten);
+        this.forgotten = new ForgottenTime(progress, config);
     }
 
     /** Returns the operator that drops the events without a value, which would count as followers. */
@@ -96,7 +89,7 @@ public final class MissingFollowers implements KeyFunction {
             cleanUpAt(state.oldestEndMs() + keptMs, key);
         } else {
             boolean isFollowed = state.isFollowed(timeMs);
-            wasUndecided = !isFollowed && (timeMs <= forgottenMs || state.isUnknown(timeMs));
+            wasUndecided = !isFollowed && (timeMs <= forgotten.timeMs() || state.isUnknown(timeMs));
             if (!isFollowed && !wasUndecided) {
                 addWaiting(new Waiting(timeMs, value.toArray(values, buffer)), state, key);
             }
@@ -141,7 +134,7 @@ public final class MissingFollowers implements KeyFunction {
     private void cleanUp(FollowerState state, KeyCall key) {
         long nowMs = key.eventTime().toEpochMilli();
         long readMs = key.hasInputEnded() ? Long.MAX_VALUE : clock.othersReadMs();
-        onForgotten(state.forget(endMs -> endMs + keptMs <= nowMs && endMs < readMs));
+        forgotten.add(state.forget(endMs -> endMs + keptMs <= nowMs && endMs < readMs));
         long endMs = state.oldestEndMs();
         if (endMs != FollowerState.NONE) {
             // While the other input is behind, the intervals double.
@@ -153,10 +146,6 @@ public final class MissingFollowers implements KeyFunction {
         if (keptMs < FOREVER_MS) {
             key.setTimer(CLEANUP, Instant.ofEpochMilli(timeMs));
         }
-    }
-
-    private void onForgotten(long followerMs) {
-        forgottenMs = Math.max(forgottenMs, followerMs);
     }
 
     private static void write(FollowerState state, KeyCall key) {

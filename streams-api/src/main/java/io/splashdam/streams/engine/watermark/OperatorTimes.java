@@ -39,7 +39,7 @@ public final class OperatorTimes {
     /** Follows the name of a store in the name of a mark that its timers wait for the rest of a batch of older records. */
     public static final String OLDER = " older";
 
-    /** Follows the name of a store in the name of the time of the newest follower that it has removed. */
+    /** Follows the name of a store in the name of the time of the newest record that its operator with timers no longer keeps. */
     public static final String FORGOTTEN = " forgotten";
 
     /** Follows the name of a store in the name of the time up to which it has closed windows that have no grace period. */

@@ -11,6 +11,7 @@ import io.splashdam.streams.pattern.Pattern;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -22,6 +23,9 @@ import org.apache.kafka.common.serialization.Serdes;
 /** Runs a pattern in the test driver, with results in the form of the {@link PatternModel}. */
 public final class PatternDriver {
     private static final Serde<String> TEXT = Serdes.String();
+
+    /** @param read the events of the key that had been read when the result was reported, in the order of their arrival */
+    record Report(int key, Timed result, List<Timed> read) {}
 
     private PatternDriver() {}
 
@@ -38,7 +42,23 @@ public final class PatternDriver {
             boolean withIncomplete,
             boolean isCached,
             ToLongFunction<Timed> arrivalMs) {
+        List<List<Timed>> results = new ArrayList<>();
+        ofKeys.forEach(key -> results.add(new ArrayList<>()));
+        reports(pattern, ofKeys, withIncomplete, isCached, arrivalMs)
+                .forEach(report -> results.get(report.key).add(report.result));
+        return results;
+    }
+
+    /** Returns the results in the order in which they are reported. */
+    static List<Report> reports(
+            Pattern<String> pattern,
+            List<List<Timed>> ofKeys,
+            boolean withIncomplete,
+            boolean isCached,
+            ToLongFunction<Timed> arrivalMs) {
         StreamsBuilder builder = new StreamsBuilder();
+        List<Report> reports = new ArrayList<>();
+        Map<Integer, List<Timed>> read = new HashMap<>();
         texts(builder.stream("in", Consumed.with(TEXT, TEXT)).groupByKey().match(pattern), withIncomplete)
                 .to("out", Produced.with(TEXT, TEXT));
         Properties settings = new Properties();
@@ -47,22 +67,25 @@ public final class PatternDriver {
         }
         try (var driver = new TopologyTestDriver(builder.build(), settings)) {
             var in = driver.createInputTopic("in", TEXT.serializer(), TEXT.serializer());
+            var out = driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer());
+            Runnable collect = () -> out.readRecordsToList().forEach(each -> {
+                int key = Integer.parseInt(each.key());
+                reports.add(new Report(key, new Timed(each.timestamp(), each.value()), List.copyOf(read.get(key))));
+            });
             IntStream.range(0, ofKeys.size())
                     .boxed()
-                    .flatMap(key -> ofKeys.get(key).stream().map(event -> Map.entry(key.toString(), event)))
+                    .flatMap(key -> ofKeys.get(key).stream().map(event -> Map.entry(key, event)))
                     .sorted(Comparator.comparingLong(each -> arrivalMs.applyAsLong(each.getValue())))
-                    .forEach(each -> in.pipeInput(
-                            each.getKey(),
-                            each.getValue().value(),
-                            each.getValue().timeMs()));
+                    .forEach(each -> {
+                        Timed event = each.getValue();
+                        read.computeIfAbsent(each.getKey(), _ -> new ArrayList<>())
+                                .add(event);
+                        in.pipeInput(each.getKey().toString(), event.value(), event.timeMs());
+                        collect.run();
+                    });
             driver.advanceWallClockTime(Duration.ofHours(1));
-            List<List<Timed>> results = new ArrayList<>();
-            ofKeys.forEach(key -> results.add(new ArrayList<>()));
-            driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer())
-                    .readRecordsToList()
-                    .forEach(each ->
-                            results.get(Integer.parseInt(each.key())).add(new Timed(each.timestamp(), each.value())));
-            return results;
+            collect.run();
+            return reports;
         }
     }
 

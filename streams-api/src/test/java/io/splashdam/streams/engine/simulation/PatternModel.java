@@ -61,6 +61,23 @@ public final class PatternModel {
         return results;
     }
 
+    /**
+     * Returns the texts of the results that some events do not refute, in whichever order they have arrived. Each event may begin one, because a late
+     * event cannot take back the match that has been chosen.
+     */
+    static List<String> unrefuted(Pattern<String> pattern, List<Timed> arrived) {
+        List<Timed> events =
+                arrived.stream().sorted(Comparator.comparingLong(Timed::timeMs)).toList();
+        return results(pattern.overlapping(), events).stream().map(Timed::value).toList();
+    }
+
+    /** Returns true if a result says that some event has not occurred. */
+    static boolean claimsAbsence(Pattern<String> pattern, String result) {
+        return result.startsWith(INCOMPLETE)
+                || pattern.steps().stream()
+                        .anyMatch(step -> step.isConsecutive() || step.succession() != Succession.FOLLOWED_BY);
+    }
+
     private PatternPath match() {
         return complete.stream()
                 .min(Comparator.comparingInt(PatternPath::lastEvent).thenComparing(Comparator.naturalOrder()))

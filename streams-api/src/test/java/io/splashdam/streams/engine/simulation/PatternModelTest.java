@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.matcher.Event;
 import io.splashdam.streams.engine.matcher.Finding;
 import io.splashdam.streams.engine.matcher.KeyMatcher;
 import io.splashdam.streams.engine.matcher.Move;
+import io.splashdam.streams.engine.simulation.PatternDriver.Report;
 import io.splashdam.streams.engine.simulation.PatternModel.Timed;
 import io.splashdam.streams.pattern.Pattern;
 import java.util.ArrayList;
@@ -38,6 +39,17 @@ class PatternModelTest {
     }
 
     @Test
+    void noEventThatHasBeenReadRefutesAReportedAbsence() {
+        checkAbsences(20);
+    }
+
+    @Test
+    @Tag("soak")
+    void noEventThatHasBeenReadRefutesOneOfManyReportedAbsences() {
+        checkAbsences(Soak.size(2_000));
+    }
+
+    @Test
     @Tag("soak")
     void manyPatternsHaveTheMatchesOfTheModel() {
         compareMatcher(Soak.size(300_000));
@@ -48,6 +60,32 @@ class PatternModelTest {
     @Tag("soak")
     void theResultsOfManyLateEventsDoNotDependOnTheCache() {
         compareLateEvents(Soak.size(2_000));
+    }
+
+    private static void checkAbsences(int seeds) {
+        int absences = 0;
+        for (int seed = 0; seed < seeds; seed++) {
+            Random random = new Random(new SplittableRandom(seed).nextLong());
+            RandomPatterns patterns = RandomPatterns.of(random);
+            Pattern<String> pattern = patterns.pattern(random.nextInt(random.nextBoolean() ? 14 : 30));
+            List<List<Timed>> ofKeys = Stream.generate(() -> patterns.events(40))
+                    .limit(1 + random.nextInt(2))
+                    .toList();
+            ToLongFunction<Timed> arrivalMs = event -> {
+                SplittableRandom delays = new SplittableRandom(event.hashCode());
+                return event.timeMs() + (delays.nextInt(4) == 0 ? delays.nextInt(12) : 0);
+            };
+
+            for (Report report : PatternDriver.reports(pattern, ofKeys, true, seed % 2 == 0, arrivalMs)) {
+                if (PatternModel.claimsAbsence(pattern, report.result().value())) {
+                    assertThat(PatternModel.unrefuted(pattern, report.read()))
+                            .as("seed %d: %s in %s", seed, pattern, report.read())
+                            .contains(report.result().value());
+                    absences++;
+                }
+            }
+        }
+        assertThat(absences).isGreaterThan(seeds);
     }
 
     private static void compareLateEvents(int seeds) {
@@ -100,7 +138,7 @@ class PatternModelTest {
         KeyMatcher matcher = new KeyMatcher(new Automaton((Pattern<Object>) pattern), true, KeyMatcher.NONE);
         long number = 0;
         for (Timed event : events) {
-            if (matcher.plan(new Event(number, event.timeMs(), event.value()), true) instanceof Move move) {
+            if (matcher.plan(new Event(number, event.timeMs(), false, event.value()), true) instanceof Move move) {
                 matcher.apply(move, findings);
                 number++;
             }
