@@ -327,6 +327,17 @@ class PatternsTest {
     }
 
     @Test
+    void aMatchThatIsWrittenAsItIsHasARemedy() {
+        builder.withTypes(Basket.class);
+        input().match(GUESSED).complete().to("out");
+        driver = new TopologyTestDriver(builder.build(), settings);
+
+        assertThatThrownBy(() -> pipe("f0 f1 f2 p3"))
+                .rootCause()
+                .hasMessageContaining("a Match has no serde; map it to a value of your own first");
+    }
+
+    @Test
     void mistakesAreNamedWithTheirRemedies() {
         assertThatThrownBy(() -> failed().next("failed", is("f"))).hasMessageContaining("a name of its own");
         assertThatThrownBy(() -> failed().times(0)).hasMessageContaining("optional() to allow none");

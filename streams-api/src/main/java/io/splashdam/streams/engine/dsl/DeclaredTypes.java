@@ -11,6 +11,7 @@ import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.kstream.Ranked;
 import io.splashdam.streams.kstream.Window;
 import io.splashdam.streams.kstream.Windowed;
+import io.splashdam.streams.pattern.Match;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -168,6 +169,10 @@ final class DeclaredTypes {
         Class<?> type = SealedTypes.classOf(value);
         if (value instanceof ZoneId && type != ZoneOffset.class) {
             return ZoneId.class;
+        }
+        if (value instanceof Match && !contains(type)) {
+            throw new SerdeMismatch("a Match has no serde; map it to a value of your own first, for example with"
+                    + " mapValues(match -> match.last())");
         }
         return value instanceof JsonNode && !contains(type) ? JsonNode.class : type;
     }
