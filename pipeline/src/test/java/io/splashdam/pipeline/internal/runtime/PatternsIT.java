@@ -84,6 +84,9 @@ class PatternsIT {
         assertThat(plan(guessed(4, "passed")).toString())
                 .contains("A start would be refused")
                 .contains("changed its pattern from failed{3,} followedBy passed within PT1H to failed{4,} followedBy");
+        assertThat(plan(guessed(3, "passed").overlapping()).toString())
+                .contains("A start would be refused")
+                .contains("within PT1H to failed{3,} followedBy passed within PT1H overlapping");
         assertThat(plan(guessed(3, "accepted")).recalculation().differences()).isNotEmpty();
     }
 
