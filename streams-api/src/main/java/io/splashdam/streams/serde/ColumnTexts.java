@@ -1,6 +1,5 @@
 package io.splashdam.streams.serde;
 
-import io.splashdam.streams.engine.values.JsonFactories;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ import tools.jackson.databind.util.TokenBuffer;
 // A mapper's deserializers are never serialized.
 @SuppressWarnings("serial")
 final class ColumnTexts {
-    private static final JsonFactory JSON = JsonFactories.builder().build();
+    private static final JsonFactory JSON = JsonCodec.newFactory();
     private static final String HEX_PREFIX = "\\x";
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 

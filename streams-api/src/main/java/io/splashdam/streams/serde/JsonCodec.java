@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.JsonClass;
 import io.splashdam.streams.engine.values.Jackson2;
 import io.splashdam.streams.engine.values.JsonDoubts;
+import io.splashdam.streams.engine.values.JsonFactories;
 import io.splashdam.streams.engine.values.KeyDecimals;
 import io.splashdam.streams.engine.values.Kotlin;
 import io.splashdam.streams.engine.values.SealedJson;
@@ -29,6 +30,7 @@ import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
@@ -104,6 +106,10 @@ final class JsonCodec<T> implements CodecSerde<T> {
                 ? ofTopics.quickReader
                 : ofTopics.quickReader.without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
         this.roundTrip = isOfKeys ? null : ofTopics.roundTrip;
+    }
+
+    static JsonFactory newFactory() {
+        return JsonFactories.builder().build();
     }
 
     /** Adds the modules that keep the order of sets and the classes of elements, and that convert the classes of Kotlin. */

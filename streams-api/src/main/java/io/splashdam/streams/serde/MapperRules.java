@@ -1,7 +1,6 @@
 package io.splashdam.streams.serde;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import io.splashdam.streams.engine.values.JsonFactories;
 import java.time.ZonedDateTime;
 import java.util.Locale;
 import tools.jackson.core.JsonGenerator;
@@ -49,7 +48,7 @@ final class MapperRules {
      * bytes. Jackson's own switch for that leaves out the rules that follow it here. {@code StoredJsonTest} has the bytes.
      */
     private static JsonMapper.Builder storedFormat() {
-        return JsonMapper.builder(JsonFactories.builder().build())
+        return JsonMapper.builder(JsonCodec.newFactory())
                 .configureForJackson2()
                 .defaultDateFormat(new StdDateFormat().withZeroOffsetAsZ(false))
                 // Setting the format has switched this off.
