@@ -97,7 +97,7 @@ public record InstanceContext(
         return new InstanceContext(
                 settings,
                 own,
-                isRemote ? own.unwrap(KafkaCluster.class).clients() : new KafkaClients(),
+                isRemote && own instanceof KafkaCluster cluster ? cluster.clients() : new KafkaClients(),
                 ids,
                 metrics(settings, ids, hasMetrics),
                 InstantSource.system(),
