@@ -96,6 +96,11 @@ public interface LogClient extends LogConnection {
         return false;
     }
 
+    /** Returns false for the log of a test driver, whose topics have no ids. */
+    default boolean hasTopicIds() {
+        return true;
+    }
+
     /**
      * Returns the id of a topic in the format of {@link java.util.UUID}, or an empty string if it is unknown. A topic that is deleted and created again gets a
      * new id.

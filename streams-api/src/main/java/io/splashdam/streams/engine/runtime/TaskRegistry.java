@@ -177,7 +177,7 @@ final class TaskRegistry {
     /** Returns true if the application can write dead letters, and takes them back. Those of Kafka Streams go to their topics. */
     boolean takesReplays() {
         boolean hasLetters = config.skips().isSupervised() || !config.handlers().failsAlways();
-        return hasLetters && !Profile.isKafkaStreams() && !stores.isTemporary();
+        return hasLetters && !Profile.isKafkaStreams() && logClient.hasTopicIds();
     }
 
     /** Creates the reader of the replayed dead letters for these tasks. */

@@ -78,6 +78,11 @@ public final class MemoryLog implements LogClient {
     }
 
     @Override
+    public boolean hasTopicIds() {
+        return false;
+    }
+
+    @Override
     public String logId() {
         return "memory";
     }
