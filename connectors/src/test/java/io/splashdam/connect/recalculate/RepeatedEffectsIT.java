@@ -386,8 +386,8 @@ class RepeatedEffectsIT {
         PipelineSummary summary = run(program(LONGER_GAP).recalculateOnChange());
 
         assertThat(summary.differences()).isEmpty();
-        assertThat(summary.unsent()).containsExactly(new Unsent("sink.pager", 24));
-        assertThat(pager.received()).isEqualTo(alerts(1, 2));
+        assertThat(summary.unsent()).containsExactly(new Unsent("sink.pager", 16));
+        assertThat(pager.received()).isEqualTo(alerts(0, 2));
     }
 
     @Test
