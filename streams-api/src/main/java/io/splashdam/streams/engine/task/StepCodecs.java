@@ -66,7 +66,10 @@ final class StepCodecs {
         for (SubTopology stage : topology.subTopologies()) {
             stage.sinks().forEach(sink -> all.add(ofSink.apply(sink)));
             stage.sources().forEach(source -> all.add(ofSource.apply(source)));
-            stage.stores().forEach(store -> all.add(ofStore.apply(topology.storeSerdes(store.name()))));
+            // The internal stores of calls and delays have no serdes.
+            stage.stores().stream()
+                    .filter(store -> topology.storeNames().contains(store.name()))
+                    .forEach(store -> all.add(ofStore.apply(topology.storeSerdes(store.name()))));
         }
         return all.stream();
     }
