@@ -22,6 +22,7 @@ import io.splashdam.schemas.serde.SchemaSerdes;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
@@ -35,6 +36,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -385,6 +387,19 @@ class PreviewIT extends SavedStateFixture {
                 .asString()
                 .startsWith("allowed app.a");
         assertThat(called).hasSize(KEYS);
+    }
+
+    @Test
+    void allowedCallsAreMadeAgain() throws Exception {
+        PipelineBuilder calling = pipeline(builder -> in(builder)
+                .<String>mapAsync((key, value, call) -> CompletableFuture.completedFuture(value), Async.unordered())
+                .to("out"));
+        process(calling, "a", 1);
+
+        Preview preview = preview(calling, new PreviewOptions().allow("app.a"));
+
+        assertThat(preview.topic("out").counts().same()).isEqualTo(KEYS);
+        assertThat(preview.hasDifferences()).isFalse();
     }
 
     @Test

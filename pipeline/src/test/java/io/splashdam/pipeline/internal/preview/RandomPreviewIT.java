@@ -21,6 +21,7 @@ import io.splashdam.streams.kstream.SessionWindows;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
 import io.splashdam.streams.kstream.Windowed;
+import io.splashdam.streams.pattern.Pattern;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ class RandomPreviewIT {
     private static final Serde<String> TEXT = Serdes.String();
     private static final Duration WINDOW = Duration.ofMillis(200);
     private static final int KEYS = 40;
-    private static final int KINDS = 9;
+    private static final int KINDS = 10;
     private static final int OUTPUTS = 3;
 
     /** Most of the time is spent in waits. */
@@ -199,6 +200,13 @@ class RandomPreviewIT {
                         .filter((window, count) -> count >= 2)
                         .map((window, count) ->
                                 KeyValue.pair(window.key(), window.window().start() + ":" + count));
+            case 8 ->
+                orders.groupByKey()
+                        .match(
+                                Pattern.<String>begin("first", value -> !value.startsWith("9"))
+                                        .followedBy("second", value -> !value.startsWith("8"))
+                                        .within(WINDOW.multipliedBy(3)),
+                                match -> String.join("/", match.all()));
             default -> orders.deduplicate((key, value) -> key, WINDOW);
         };
     }

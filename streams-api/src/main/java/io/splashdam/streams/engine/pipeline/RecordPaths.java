@@ -7,7 +7,6 @@ import io.splashdam.streams.engine.topology.OperatorKind;
 import io.splashdam.streams.engine.topology.ProcessorNode;
 import io.splashdam.streams.engine.topology.SinkNode;
 import io.splashdam.streams.engine.topology.SourceNode;
-import io.splashdam.streams.engine.topology.StoreSerdes;
 import io.splashdam.streams.engine.topology.StoreSerdes.Release;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
@@ -392,10 +391,7 @@ public final class RecordPaths {
         }
 
         boolean hasFinalResults() {
-            return OperatorKind.TIMERS.is(node)
-                    || is(processor -> processor.stores().stream()
-                            .filter(app.topology.storeNames()::contains)
-                            .anyMatch(store -> app.topology.storeSerdes(store).release() == Release.BY_EVENT_TIME));
+            return OperatorKind.TIMERS.is(node) || releasesByEventTime();
         }
 
         boolean keepsRowsApart() {
@@ -416,7 +412,8 @@ public final class RecordPaths {
 
         boolean releasesByEventTime() {
             return is(processor -> processor.stores().stream()
-                    .anyMatch(store -> app.topology.storeSerdes(store).release() == StoreSerdes.Release.BY_EVENT_TIME));
+                    .filter(app.topology.storeNames()::contains)
+                    .anyMatch(store -> app.topology.storeSerdes(store).release() == Release.BY_EVENT_TIME));
         }
 
         boolean hasWindows() {
