@@ -3,7 +3,6 @@ package io.splashdam.streams.engine.pattern;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.matcher.KeyMatcher;
-import io.splashdam.streams.engine.timer.ForgottenTime;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ final class EventLog {
     private long blockBytes;
 
     /** @param buffer shared by the keys of a task */
-    record Stores(RawStore states, RawStore blocks, ForgottenTime forgotten, ByteSink buffer) {}
+    record Stores(RawStore states, RawStore blocks, ForgottenEvents forgotten, ByteSink buffer) {}
 
     /** @param end the number after that of its last event */
     private record Block(long first, long end, long lastMs, long valueBytes) {}
@@ -139,7 +138,7 @@ final class EventLog {
 
     private void removeBefore(long number) {
         if (number > first) {
-            stores.forgotten.add(latestTimeMs(number - 1));
+            stores.forgotten.add(key, latestTimeMs(number - 1));
         }
         first = number;
         while (!blocks.isEmpty() && blocks.getFirst().end <= number) {
@@ -167,6 +166,10 @@ final class EventLog {
     }
 
     private byte[] blockKey(long number) {
+        return blockKey(number, key);
+    }
+
+    static byte[] blockKey(long number, byte[] key) {
         return ByteBuffer.allocate(Long.BYTES + key.length)
                 .putLong(number)
                 .put(key)

@@ -13,6 +13,7 @@ import io.splashdam.streams.engine.timer.ForgottenTime;
 import io.splashdam.streams.engine.timer.KeyCall;
 import io.splashdam.streams.engine.timer.KeyFunction;
 import io.splashdam.streams.engine.timer.KeyTimers.Timer;
+import io.splashdam.streams.engine.timer.MissingFollowers;
 import io.splashdam.streams.engine.timer.TimerOperator;
 import io.splashdam.streams.engine.topology.KeyLayout;
 import io.splashdam.streams.pattern.Pattern;
@@ -34,7 +35,7 @@ public final class MatchFunction implements KeyFunction {
     private static final String CLEANUP = "cleanup";
 
     private final Pattern<Object> pattern;
-    private final ForgottenTime forgotten;
+    private final ForgottenEvents forgotten;
     private final EventValues values;
     private final Replays replays;
     private final KeyLoader loader;
@@ -43,9 +44,11 @@ public final class MatchFunction implements KeyFunction {
     public MatchFunction(
             Pattern<Object> pattern, boolean reportsIncomplete, OperatorContext context, TimerOperator.Config config) {
         this.pattern = pattern;
-        this.forgotten = new ForgottenTime(context.progress(), config);
+        RawStore blocks = context.store(blockStore(config));
+        this.forgotten = new ForgottenEvents(
+                new ForgottenTime(context.progress(), config), blocks, MissingFollowers.areKeptForever(context));
         RawStore states = context.store(config.stateStore());
-        var stores = new EventLog.Stores(states, context.store(blockStore(config)), forgotten, new ByteSink(256));
+        var stores = new EventLog.Stores(states, blocks, forgotten, new ByteSink(256));
         this.values = new EventValues(context.storeValueCodec(config.queueStore()), stores.buffer());
         this.replays = new Replays(new Automaton(pattern), reportsIncomplete, values);
         this.loader = new KeyLoader(context, context.storeKeyCodec(config.stateStore()), stores, replays);
@@ -62,7 +65,7 @@ public final class MatchFunction implements KeyFunction {
         long timeMs = call.eventTime().toEpochMilli();
         boolean isKept = true;
         if (key.log.size() > 0 && timeMs < key.log.lastMs()) {
-            insert(values.toKeep(value, timeMs, precedesGap(timeMs)), key, call);
+            insert(values.toKeep(value, timeMs, precedesGap(key, timeMs)), key, call);
         } else {
             isKept = append(value, timeMs, key, call);
         }
@@ -73,23 +76,24 @@ public final class MatchFunction implements KeyFunction {
     }
 
     /** A record follows the forgotten ones of its own time, because it has been read after them. */
-    private boolean precedesGap(long timeMs) {
-        return timeMs < forgotten.timeMs();
+    private boolean precedesGap(OpenKey key, long timeMs) {
+        return timeMs < forgotten.timeMs(key.id.bytes());
     }
 
     /** Returns false if the record is irrelevant. */
     private boolean append(Field value, long timeMs, OpenKey key, KeyCall call) {
         Object object = Objects.requireNonNull(value.get());
-        Event event = new Event(key.log.next(), timeMs, precedesGap(timeMs), object);
+        boolean precedesGap = precedesGap(key, timeMs);
+        Event event = new Event(key.log.next(), timeMs, precedesGap, object);
         Move move = key.matcher.plan(event, true);
         if (move == null) {
-            forgotten.add(timeMs);
+            forgotten.add(key.id.bytes(), timeMs);
             return false;
         }
         if (move.exceeds(pattern.limit())) {
             throw limitExceeded();
         }
-        KeptEvent kept = values.toKeep(value, timeMs, precedesGap(timeMs));
+        KeptEvent kept = values.toKeep(value, timeMs, precedesGap);
         if (!values.canShare(object)) {
             event.replaceValue(values.valueOf(kept));
         }

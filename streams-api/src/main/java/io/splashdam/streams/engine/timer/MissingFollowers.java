@@ -42,13 +42,20 @@ public final class MissingFollowers implements KeyFunction {
 
     public MissingFollowers(long withinMs, OperatorContext context, TimerOperator.Config config) {
         this.withinMs = withinMs;
-        long openMs =
-                NumericSetting.number("windows.open.ms", context.appConfigs().get("windows.open.ms"), 0);
-        this.keptMs = withinMs + Math.min(FOREVER_MS, openMs);
+        this.keptMs = withinMs + Math.min(FOREVER_MS, openMs(context));
         this.values = context.storeValueCodec(config.queueStore());
         TaskProgress progress = context.progress();
         this.clock = progress.clock().timerClock(context.name());
         this.forgotten = new ForgottenTime(progress, config);
+    }
+
+    /** Returns true if the application keeps state for late records without a limit, as a pipeline does by default. */
+    public static boolean areKeptForever(OperatorContext context) {
+        return openMs(context) >= FOREVER_MS;
+    }
+
+    private static long openMs(OperatorContext context) {
+        return NumericSetting.number("windows.open.ms", context.appConfigs().get("windows.open.ms"), 0);
     }
 
     /** Returns the operator that drops the events without a value, which would count as followers. */
