@@ -21,6 +21,10 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
+      <groupId>io.splashdam</groupId><artifactId>splashdam-http-client</artifactId><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.splashdam</groupId><artifactId>splashdam-core</artifactId><optional>true</optional>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
@@ -72,6 +76,12 @@
                 </filter>
                 <filter>
                   <artifact>io.splashdam:splashdam-state-store</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.splashdam:splashdam-http-client</artifact>
                   <excludes>
                     <exclude>META-INF/**</exclude>
                   </excludes>

@@ -34,7 +34,7 @@ class ModulesTest {
             entry("server", Set.of("broker")),
             entry("kraft", Set.of("broker", "server")),
             entry("shell", Set.of("broker", "http")),
-            entry("streams", Set.of("broker", "state")),
+            entry("streams", Set.of("broker", "state", "http")),
             entry("schemas", Set.of("http", "streams", "broker")),
             entry("registry", Set.of("broker", "schemas", "http")),
             entry("console", Set.of("broker", "schemas")),

@@ -1,7 +1,7 @@
 package io.splashdam.parquet;
 
 import io.splashdam.connect.format.RecordFormat.BadFormat;
-import io.splashdam.streams.engine.values.JsonFactories;
+import io.splashdam.connect.internal.parse.JsonTokens;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -21,7 +21,7 @@ import tools.jackson.core.json.JsonFactory;
 
 /** Writes a row as a JSON object. Structs and maps become objects, and lists become arrays. */
 final class RowJson {
-    private static final JsonFactory JSON = JsonFactories.builder().build();
+    private static final JsonFactory JSON = JsonTokens.newFactory();
 
     private final JsonGenerator out;
     private final boolean readsBinaryAsString;

@@ -16,6 +16,11 @@ public final class JsonTokens {
 
     private JsonTokens() {}
 
+    /** Returns a factory with the limits of keys and values, for formats in other modules. */
+    public static JsonFactory newFactory() {
+        return JsonFactories.builder().build();
+    }
+
     public static JsonParser parserOf(String text) {
         return JSON.createParser(ObjectReadContext.empty(), text.toCharArray());
     }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.query;
 
+import io.splashdam.http.HttpSender;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.StoreSpec;
 import io.splashdam.state.memory.MemoryBackend;
@@ -7,15 +8,12 @@ import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.errors.InvalidStateStoreException;
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It sends no login. Each member of the group can announce an address, and would learn the password of the application.
  */
 final class RemoteKey implements SharedStore {
-    private static final long TIMEOUT_SECONDS = 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long CACHE_BYTES = 64 << 20;
     private static final int UNAVAILABLE = 503;
 
@@ -41,8 +39,7 @@ final class RemoteKey implements SharedStore {
 
     /** The client has a thread, so it is created for the first request. */
     private static final class Client {
-        static final HttpClient INSTANCE =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        static final HttpSender INSTANCE = new HttpSender(null);
     }
 
     /**
@@ -115,18 +112,13 @@ final class RemoteKey implements SharedStore {
     }
 
     private HttpResponse<String> send(URI address) {
-        var response = Client.INSTANCE.sendAsync(
-                HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString());
         try {
-            return response.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            throw failure("its instance at " + server + " does not respond ("
-                    + Objects.requireNonNullElse(e.getCause(), e) + "); repeat the query");
+            return Client.INSTANCE.send(HttpRequest.newBuilder(address), TIMEOUT, HttpResponse.BodyHandlers.ofString());
+        } catch (IOException e) {
+            throw failure("its instance at " + server + " does not respond (" + e + "); repeat the query");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure("the wait for its instance at " + server + " was interrupted");
-        } finally {
-            response.cancel(true);
         }
     }
 
