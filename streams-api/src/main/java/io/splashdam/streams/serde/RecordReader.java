@@ -1,5 +1,6 @@
 package io.splashdam.streams.serde;
 
+import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -18,8 +19,8 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.CreatorProperty;
 import tools.jackson.databind.deser.SettableBeanProperty;
-import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializer;
+import tools.jackson.databind.introspect.AnnotatedConstructor;
 
 /**
  * Reads a record with Jackson's parser and the deserializers of its components, but without the general code for beans
@@ -30,14 +31,16 @@ final class RecordReader {
     /** The attribute of the readers that may use this class. */
     static final Object ALLOWED = new Object();
 
-    private final ValueInstantiator constructor;
+    /** Jackson adapts a method handle for each call, which takes longer than reading a small record. */
+    private final Constructor<?> constructor;
+
     private final SettableBeanProperty[] components;
     private final SerializableString[] names;
     private final Map<String, Integer> indexes;
     private final FieldNames similar;
 
     private RecordReader(
-            ValueInstantiator constructor, List<SettableBeanProperty> components, Map<String, Integer> indexes) {
+            Constructor<?> constructor, List<SettableBeanProperty> components, Map<String, Integer> indexes) {
         this.constructor = constructor;
         this.components = components.toArray(SettableBeanProperty[]::new);
         this.names = components.stream()
@@ -52,7 +55,8 @@ final class RecordReader {
         Class<?> type = general.handledType();
         if (!(general instanceof BeanDeserializer bean)
                 || !type.isRecord()
-                || !bean.getValueInstantiator().canCreateFromObjectWith()
+                || !(bean.getValueInstantiator().getWithArgsCreator() instanceof AnnotatedConstructor creator)
+                || !creator.getAnnotated().trySetAccessible()
                 || JacksonAnnotations.firstWithEffect(type).isPresent()) {
             return null;
         }
@@ -70,7 +74,7 @@ final class RecordReader {
             }
         }
         return components.size() == bean.getPropertyCount()
-                ? new RecordReader(bean.getValueInstantiator(), components, indexes)
+                ? new RecordReader(creator.getAnnotated(), components, indexes)
                 : null;
     }
 
@@ -86,7 +90,7 @@ final class RecordReader {
         if (inOrder < names.length || in.nextToken() != JsonToken.END_OBJECT) {
             readRest(in, context, values, inOrder);
         }
-        return constructor.createFromObjectWith(context, values);
+        return create(values);
     }
 
     private void readRest(JsonParser in, DeserializationContext context, Object[] values, int inOrder) {
@@ -129,8 +133,8 @@ final class RecordReader {
     /** Calls the constructor of the record. */
     Object create(Object[] values) {
         try {
-            return constructor.getWithArgsCreator().call(values);
-        } catch (Exception e) {
+            return constructor.newInstance(values);
+        } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("Expected a record, but its constructor has failed", e);
         }
     }
