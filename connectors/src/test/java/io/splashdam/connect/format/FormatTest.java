@@ -48,7 +48,10 @@ class FormatTest {
             List<String> columns =
                     List.of(round % 7 == 0 ? "å\"" : "a", "id", "note").subList(0, 1 + random.nextInt(3));
             StringBuilder text = new StringBuilder();
-            random.ints(1 + random.nextInt(5), 0, 12).forEach(i -> text.append(",,\t\\\"ab /~\u007fø".charAt(i)));
+            List<String> parts = List.of(
+                    ",", ",", "\t", "\\", "\"", "\"", "a", " ", "/", "~", "\u007f", "ø", "日", "'", "=", "17", ".0",
+                    "E1", "\"a,b\"");
+            random.ints(1 + random.nextInt(5), 0, parts.size()).forEach(i -> text.append(parts.get(i)));
             byte[] record = bytes(text.toString());
             CsvColumns prepared = format.prepare(columns);
             RecordFormat.Parsed plain = prepared.parse(record, format.separator(), RecordFormat.Parsed::new);

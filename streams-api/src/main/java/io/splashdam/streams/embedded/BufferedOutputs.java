@@ -7,6 +7,7 @@ import io.splashdam.broker.local.LocalClient;
 import io.splashdam.broker.local.TopicBatches;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.source.LineHeader;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.TopicLimits;
 import java.util.ArrayList;
@@ -138,13 +139,19 @@ final class BufferedOutputs implements Outputs {
 
         @Override
         public void append(int partition, Row serialized) {
+            bytes += outputOf(partition).append(serialized);
+        }
+
+        @Override
+        public void append(int partition, Row serialized, LineHeader.MarkedLines line) {
+            bytes += outputOf(partition).append(serialized, line);
+        }
+
+        private PartitionOutput outputOf(int partition) {
             if (partition >= partitions.length) {
                 addOutputs(partition + 1);
             }
-            PartitionOutput output = partitions[partition];
-            long before = output.bytes();
-            output.append(serialized);
-            bytes += output.bytes() - before;
+            return partitions[partition];
         }
 
         private void addOutputs(int count) {

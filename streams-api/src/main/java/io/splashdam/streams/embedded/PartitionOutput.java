@@ -4,6 +4,7 @@ import io.splashdam.broker.record.BatchBuilder;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PartitionOutput {
 
     private static final int MAX_KEPT_BYTES = 32 << 20;
+    private static final byte[] LINE_KEY = LineHeader.KEY.getBytes(StandardCharsets.UTF_8);
 
     private final OutputCompression compression;
 
@@ -52,14 +54,30 @@ final class PartitionOutput {
         return fullBytes + (current.builder.isEmpty() ? 0L : current.builder.sizeBytes());
     }
 
-    void append(Row serialized) {
+    /** Returns by how much {@link #bytes} has grown. */
+    long append(Row serialized) {
+        encode(serialized.headers());
+        return appendWithHeaders(serialized);
+    }
+
+    /** Does the same for a record whose only header is the present one of some lines. */
+    long append(Row serialized, LineHeader.MarkedLines line) {
+        headers.clear();
+        headers.writeVarlong(1);
+        encodeSized(LINE_KEY);
+        headers.writeVarlong(line.length());
+        headers.write(line.text(), line.start(), line.length());
+        return appendWithHeaders(serialized);
+    }
+
+    private long appendWithHeaders(Row serialized) {
+        long before = bytes();
         Field key = serialized.key();
         Field value = serialized.value();
         if (!current.builder.hasCapacityFor(key.length(), value.length())) {
             finishBatch();
         }
         records++;
-        encode(serialized.headers());
         current.builder.append(
                 serialized.timestampMs(),
                 key.bytes(),
@@ -70,6 +88,7 @@ final class PartitionOutput {
                 value.length(),
                 headers.array(),
                 headers.size());
+        return bytes() - before;
     }
 
     /** Leaves out some offsets, which count as {@link #records}. */

@@ -72,6 +72,11 @@ public final class PathFields {
                         new String(HexFormat.of().withPrefix("%").parseHex(escapes.group()), UTF_8)));
     }
 
+    /** Returns true if records stay as they are. */
+    public boolean isEmpty() {
+        return texts.isEmpty();
+    }
+
     /** Returns the format of the content of the file. It has no key if the path gives the key. */
     public FileFormat format() {
         return format;

@@ -11,21 +11,26 @@ public final class AmbiguousNumbers {
 
     /** Returns false if no text in the JSON of a row has this form. */
     public static boolean mayOccurIn(byte[] json) {
-        for (int at = 1; at < json.length - GROUP_DIGITS - 1; at++) {
-            if (json[at] == '.' && isAmbiguous(json, at)) {
+        return mayOccurIn(json, 0, json.length);
+    }
+
+    /** Does the same for a range of an array. */
+    public static boolean mayOccurIn(byte[] json, int start, int end) {
+        for (int at = start + 1; at < end - GROUP_DIGITS - 1; at++) {
+            if (json[at] == '.' && isAmbiguous(json, at, start, end)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean isAmbiguous(byte[] json, int point) {
+    private static boolean isAmbiguous(byte[] json, int point, int start, int end) {
         int from = point;
-        while (from > 1 && isDigit(json[from - 1])) {
+        while (from > start + 1 && isDigit(json[from - 1])) {
             from--;
         }
         int to = point + 1;
-        while (to < json.length - 1 && isDigit(json[to])) {
+        while (to < end - 1 && isDigit(json[to])) {
             to++;
         }
         // Readers ignore the whitespace around a number, which JSON may have escaped.

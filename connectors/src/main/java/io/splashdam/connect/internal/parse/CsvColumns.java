@@ -1,34 +1,21 @@
 package io.splashdam.connect.internal.parse;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.splashdam.pipeline.internal.lines.LineRun;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.AbstractList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.io.JsonStringEncoder;
 
 /**
- * Holds the names of the columns of a file, and their JSON. Converts a record of {@code CsvLines} without decoding it, if its fields are
- * ASCII that JSON need not escape ("Connectors" in docs/internals/performance-notes.md). Immutable.
+ * Holds the names of the columns of a file, and how their fields are converted. Immutable.
  */
 public final class CsvColumns extends AbstractList<String> {
     /** A header chooses among these separators, unless another one than the first is declared. */
     public static final String USUAL_SEPARATORS = ",;\t|";
-
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long ONES = 0x0101010101010101L;
-    private static final long HIGH_BITS = 0x8080808080808080L;
-    private static final String NULL = "null";
-    private static final long NULL_WORD = wordAt(NULL.getBytes(UTF_8), 0);
 
     private final List<String> names;
     private final int keyColumn;
@@ -36,16 +23,8 @@ public final class CsvColumns extends AbstractList<String> {
     private final @Nullable LocalNumbers numbers;
     private final BitSet numberColumns = new BitSet();
 
-    /** False if each record needs the general code of {@code CsvLines}. */
-    private final boolean isPlain;
-
-    /** What precedes each value, such as {@code ,"name":}, as words of eight bytes. */
-    private final long[][] prefixes;
-
-    private final int[] prefixBytes;
-
-    /** The most that an object needs besides the texts of its fields, with room for a last whole word. */
-    private final int overheadBytes;
+    /** Null if each record needs the general code of {@code CsvLines}. */
+    private final @Nullable PlainRows plainRows;
 
     /** Holds the settings of {@code CsvLines} that concern the columns. */
     public record Settings(
@@ -60,9 +39,10 @@ public final class CsvColumns extends AbstractList<String> {
         this.keyColumn = key == null ? -1 : Keys.columnOf(key, names, failure);
         this.locale = format.locale();
         this.numbers = locale == null ? null : new LocalNumbers(locale);
-        this.isPlain = (key == null || keyColumn >= 0)
+        boolean isPlain = (key == null || keyColumn >= 0)
                 && locale == null
                 && format.nullTexts().isEmpty();
+        this.plainRows = isPlain ? new PlainRows(names, keyColumn) : null;
         for (String name : format.localeColumns()) {
             int column = Keys.columnOf(name, names, failure);
             if (column < 0) {
@@ -71,19 +51,6 @@ public final class CsvColumns extends AbstractList<String> {
             }
             numberColumns.set(column);
         }
-        this.prefixes = new long[names.size()][];
-        this.prefixBytes = new int[names.size()];
-        int bytes = Long.BYTES;
-        for (int i = 0; i < prefixes.length; i++) {
-            var prefix = new StringBuilder(i == 0 ? "{\"" : ",\"");
-            JsonStringEncoder.getInstance().quoteAsString(names.get(i), prefix);
-            byte[] text = prefix.append("\":").toString().getBytes(UTF_8);
-            prefixes[i] = new long[Math.ceilDiv(text.length, Long.BYTES)];
-            Arrays.setAll(prefixes[i], word -> wordAt(text, word * Long.BYTES));
-            prefixBytes[i] = text.length;
-            bytes += text.length + NULL.length();
-        }
-        this.overheadBytes = bytes;
     }
 
     @Override
@@ -119,86 +86,20 @@ public final class CsvColumns extends AbstractList<String> {
         return number;
     }
 
+    /** Returns null if no record is plain. */
+    public @Nullable PlainRows plainRows() {
+        return plainRows;
+    }
+
     /**
-     * Converts a plain record. Returns null for any other record, including an invalid one.
+     * Converts a {@linkplain PlainRows plain} record. Returns null for any other record, including an invalid one.
      *
      * @param result creates the result from the key and the value
      */
     public <R> @Nullable R parse(byte[] record, char separator, BiFunction<byte @Nullable [], byte[], R> result) {
-        if (!isPlain) {
-            return null;
-        }
-        byte[] json = new byte[overheadBytes + record.length];
-        byte[] key = null;
-        int length = 0;
-        int from = 0;
-        for (int column = 0; column < prefixes.length; column++) {
-            long[] prefix = prefixes[column];
-            for (int word = 0; word < prefix.length; word++) {
-                LONG.set(json, length + word * Long.BYTES, prefix[word]);
-            }
-            length += prefixBytes[column];
-            int to = from > record.length ? -1 : copyField(record, from, separator, json, length + 1);
-            if (to < 0) {
-                return null;
-            }
-            if (from == to) {
-                LONG.set(json, length, NULL_WORD);
-                length += NULL.length();
-            } else {
-                json[length] = '"';
-                length += to - from + 2;
-                json[length - 1] = '"';
-            }
-            key = column == keyColumn ? keyOf(record, from, to) : key;
-            from = to + 1;
-        }
-        json[length] = '}';
-        return from == record.length + 1 ? result.apply(key, Arrays.copyOf(json, length + 1)) : null;
-    }
-
-    private static byte[] keyOf(byte[] record, int from, int to) {
-        for (int at = from; at < to; at++) {
-            if (record[at] == '.') {
-                return Keys.ofUnquoted(new String(record, from, to - from, UTF_8))
-                        .getBytes(UTF_8);
-            }
-        }
-        return Arrays.copyOfRange(record, from, to);
-    }
-
-    /** Copies a field eight bytes at a time, and returns its end. Returns -1 if it is not ASCII that JSON need not escape. */
-    private static int copyField(byte[] record, int from, char separator, byte[] json, int jsonAt) {
-        if (from < record.length && record[from] == Formulas.ESCAPE) {
-            return -1;
-        }
-        for (int at = from; ; at += Long.BYTES) {
-            long word = wordAt(record, at);
-            LONG.set(json, jsonAt + at - from, word);
-            // A subtraction sets the high bit of a byte that is too small. It can also set those of later bytes.
-            long special = HIGH_BITS
-                    & (word
-                            | (word - ' ' * ONES)
-                            | ((word ^ '"' * ONES) - ONES)
-                            | ((word ^ '\\' * ONES) - ONES)
-                            | ((word ^ separator * ONES) - ONES));
-            if (special != 0) {
-                int end = at + Long.numberOfTrailingZeros(special) / Byte.SIZE;
-                return end == record.length || record[end] == separator ? end : -1;
-            }
-        }
-    }
-
-    /** Returns the next eight bytes, with zeros for those after the end. */
-    private static long wordAt(byte[] bytes, int at) {
-        int missing = at + Long.BYTES - bytes.length;
-        if (missing <= 0) {
-            return (long) LONG.get(bytes, at);
-        }
-        if (bytes.length < Long.BYTES) {
-            return (long) LONG.get(Arrays.copyOf(bytes, 2 * Long.BYTES), at);
-        }
-        // There are two shifts, because a single shift by 64 bits has no effect.
-        return (long) LONG.get(bytes, bytes.length - Long.BYTES) >>> 4 * missing >>> 4 * missing;
+        var one = new LineRun(1);
+        return plainRows != null && plainRows.addRecord(record, separator, one)
+                ? result.apply(one.copyOfKey(0), one.copyOfValue(0))
+                : null;
     }
 }

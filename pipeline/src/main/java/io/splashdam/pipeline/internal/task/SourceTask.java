@@ -5,8 +5,9 @@ import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
-import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.lines.LineRun;
+import io.splashdam.pipeline.internal.lines.RunOutput;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.HostBroker;
@@ -14,6 +15,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.order.SnapshotHeader;
+import io.splashdam.streams.engine.source.LineHeader;
 import io.splashdam.streams.engine.task.Outputs;
 import io.splashdam.streams.engine.task.Outputs.TopicOutput;
 import java.io.IOException;
@@ -35,11 +37,14 @@ import org.slf4j.Logger;
  * that each record is copied exactly once. A second instance with the same name fences the first one, whose next commit
  * fails. Only the instances of a {@link Receiver} write at the same time.
  */
-public final class SourceTask extends ConnectorTask implements SourceOutput {
+public final class SourceTask extends ConnectorTask implements RunOutput {
     private static final Logger log = EscapingLogger.of(SourceTask.class);
     private static final int RECORD_OVERHEAD_BYTES = 32;
     private static final int MAX_SHOWN_OFFSETS = 3;
     private static final int RUN_RECORDS = 256;
+
+    /** The headers of a line are smaller: the name of its file and that of a snapshot. */
+    private static final int MAX_HEADER_BYTES = 4 << 10;
 
     private final String applicationId;
     private final String topic;
@@ -373,6 +378,44 @@ public final class SourceTask extends ConnectorTask implements SourceOutput {
             snapshots.onNamed(partition);
         }
         pendingRecords++;
+        return true;
+    }
+
+    @Override
+    public boolean takesRuns() {
+        return marks == null && snapshots.isOpen();
+    }
+
+    @Override
+    public boolean offerAll(String sourcePartition, LineRun lines) {
+        TopicOutput output = transaction().topic(topic);
+        // A topic that accepts this row accepts each line.
+        int largestBytes = lines.largestBytes() + MAX_HEADER_BYTES;
+        byte[] bytes = lines.reserve(largestBytes);
+        row.key().wrapBytes(bytes, 0, lines.lacksKey() ? -1 : 0);
+        row.value().wrapBytes(bytes, 0, largestBytes);
+        if (output.refusal(row.reuse(clock.millis(), List.of(), null)) != null) {
+            return false;
+        }
+        int partitions = output.partitionCount();
+        boolean isBounded = !supervisor().isService() && !hasCopiedExistingInput;
+        long headerBytes = 0;
+        for (int i = 0; i < lines.count(); i++) {
+            int partition = partitions == 1 ? 0 : partition(sourcePartition, lines.copyOfKey(i), partitions);
+            row.key().wrapBytes(bytes, lines.keyAt(i), lines.keyBytes(i));
+            row.value().wrapBytes(bytes, lines.valueAt(i), lines.valueBytes(i));
+            LineHeader.MarkedLines line = lines.line(i);
+            headerBytes += LineHeader.KEY.length() + line.length();
+            if (snapshots.header(partition, isBounded) instanceof Header snapshotName) {
+                row.setHeaders(List.of(snapshotName, line.header()));
+                output.append(partition, row);
+                snapshots.onNamed(partition);
+            } else {
+                output.append(partition, row, line);
+            }
+        }
+        addPending(lines.recordBytes() + headerBytes + (lines.count() - 1L) * RECORD_OVERHEAD_BYTES);
+        pendingRecords += lines.count();
         return true;
     }
 

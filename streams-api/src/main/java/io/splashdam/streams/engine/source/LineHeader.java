@@ -92,6 +92,12 @@ public final class LineHeader {
         private final byte[] file;
         private final byte[] text;
 
+        // The present value is the end of the text.
+        private int start;
+        private int markEnd;
+        private long presentMark = Long.MIN_VALUE;
+        private long presentLine;
+
         /** @param markStart precedes the number in each mark */
         public MarkedLines(String markStart, String file) {
             this.markStart = markStart.getBytes(UTF_8);
@@ -101,9 +107,40 @@ public final class LineHeader {
 
         /** Returns the same as {@link LineHeader#of}. No number may be negative. */
         public Header of(long markNumber, long line) {
-            int at = prepend(file, prependLine(line));
-            at = prepend(markStart, prependMark(markNumber, at));
-            return new RecordHeader(KEY, Arrays.copyOfRange(text, at, text.length));
+            return moveTo(markNumber, line).header();
+        }
+
+        /** Sets the present value. Those of consecutive lines usually differ only in two digits. */
+        public MarkedLines moveTo(long markNumber, long line) {
+            if (markNumber == presentMark + 1 && line == presentLine + 1 && markNumber % RADIX != 0 && line % 10 != 0) {
+                text[markEnd - 1] = DIGITS[(int) (markNumber % RADIX)];
+                text[text.length - 1]++;
+            } else {
+                markEnd = prepend(file, prependLine(line));
+                start = prepend(markStart, prependMark(markNumber, markEnd));
+            }
+            presentMark = markNumber;
+            presentLine = line;
+            return this;
+        }
+
+        /** Returns a header with the present value. */
+        public Header header() {
+            return new RecordHeader(KEY, Arrays.copyOfRange(text, start, text.length));
+        }
+
+        /** Returns the array in which the present value begins at {@link #start}, and extends to the end. */
+        public byte[] text() {
+            return text;
+        }
+
+        public int start() {
+            return start;
+        }
+
+        /** Returns the size of the present value. */
+        public int length() {
+            return text.length - start;
         }
 
         /** Each radix has its own loop, because dividing by a variable takes several times as long. */

@@ -1,7 +1,10 @@
 package io.splashdam.streams.engine.task;
 
+import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.order.TimedPosition;
 import io.splashdam.streams.engine.remedy.Remedy;
+import io.splashdam.streams.engine.source.LineHeader;
+import java.util.List;
 
 /** Writes the records of sinks and changelogs to the log. Used by the task's thread. */
 public interface Outputs {
@@ -37,6 +40,12 @@ public interface Outputs {
 
     /** Writes records to one topic. They are copied, and written with the next commit. */
     interface TopicOutput extends SinkTarget {
+        /** Copies a record whose only header is the present one of some lines. The headers of the row are replaced. */
+        default void append(int partition, Row serialized, LineHeader.MarkedLines line) {
+            serialized.setHeaders(List.of(line.header()));
+            append(partition, serialized);
+        }
+
         /** Returns true if records pass a network as they are, so that the blocks of an exchange should be compressed. */
         default boolean wantsCompressedBlocks() {
             return false;

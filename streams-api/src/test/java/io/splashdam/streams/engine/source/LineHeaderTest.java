@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -13,5 +14,15 @@ class LineHeaderTest {
 
         assertThat(new LineHeader.MarkedLines("w", "größe.csv").of(number, number))
                 .isEqualTo(LineHeader.of(name, number));
+    }
+
+    @Test
+    void consecutiveLinesHaveTheBytesOfTheirTexts() {
+        var lines = new LineHeader.MarkedLines("w", "a.csv");
+        for (long mark = 0, line = 2; mark < 50_000; mark++, line += mark % 1_000 == 0 ? 2 : 1) {
+            String name = LineHeader.marked("w" + Long.toString(mark, Character.MAX_RADIX), "a.csv");
+
+            assertThat(lines.of(mark, line)).isEqualTo(LineHeader.of(name, line));
+        }
     }
 }

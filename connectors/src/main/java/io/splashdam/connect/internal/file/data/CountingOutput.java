@@ -2,11 +2,13 @@ package io.splashdam.connect.internal.file.data;
 
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.lines.LineRun;
+import io.splashdam.pipeline.internal.lines.RunOutput;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Counts what a source passes on during one poll. Owned by one thread. */
-final class CountingOutput implements SourceOutput {
+final class CountingOutput implements RunOutput {
     /** The approximate size of a record or an offset, without its key and value. */
     private static final int OVERHEAD_BYTES = 50;
 
@@ -26,6 +28,18 @@ final class CountingOutput implements SourceOutput {
     public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
         bytes += OVERHEAD_BYTES + length(record.key()) + length(record.value());
         return target.offer(sourcePartition, record, place);
+    }
+
+    @Override
+    public boolean takesRuns() {
+        return target instanceof RunOutput runs && runs.takesRuns();
+    }
+
+    @Override
+    public boolean offerAll(String sourcePartition, LineRun run) {
+        boolean isAdded = target instanceof RunOutput runs && runs.offerAll(sourcePartition, run);
+        bytes += isAdded ? (long) OVERHEAD_BYTES * run.count() + run.recordBytes() : 0;
+        return isAdded;
     }
 
     private static long length(byte @Nullable [] data) {

@@ -4,6 +4,8 @@ import io.splashdam.connect.internal.file.data.KnownEvents.Verdict;
 import io.splashdam.connect.internal.file.read.ContentChecksum;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.lines.LineRun;
+import io.splashdam.pipeline.internal.lines.RunOutput;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
 import java.util.List;
@@ -119,7 +121,7 @@ final class NewLines implements AutoCloseable {
         return new Output(reading, target);
     }
 
-    private final class Output implements SourceOutput {
+    private final class Output implements RunOutput {
         private final Reading reading;
         private final SourceOutput target;
 
@@ -158,10 +160,26 @@ final class NewLines implements AutoCloseable {
             return true;
         }
 
+        @Override
+        public boolean takesRuns() {
+            return known == null
+                    && rejected.isEmpty()
+                    && !lacksFirstRow
+                    && target instanceof RunOutput runs
+                    && runs.takesRuns();
+        }
+
+        @Override
+        public boolean offerAll(String sourcePartition, LineRun run) {
+            boolean isAdded = target instanceof RunOutput runs && runs.offerAll(sourcePartition, run);
+            reading.onDelivered(isAdded ? run.count() : 0);
+            return isAdded;
+        }
+
         private boolean deliver(String sourcePartition, SourceRecord record, Supplier<String> place) {
             boolean wasRefused = !rejected.isEmpty() && rejected.contains(ContentChecksum.hash(record.value()));
             if (!wasRefused && target.offer(sourcePartition, lacksFirstRow ? asFirstRow(record) : record, place)) {
-                reading.onDelivered();
+                reading.onDelivered(1);
                 lacksFirstRow = false;
                 return true;
             }

@@ -122,9 +122,9 @@ final class Reading {
         return (number << Integer.SIZE) + delivered + unlisted;
     }
 
-    /** Notes that the topic has received the record with the {@link #nextId}. */
-    void onDelivered() {
-        unlisted++;
+    /** Notes that the topic has received some records, from that with the {@link #nextId} on. */
+    void onDelivered(int records) {
+        unlisted += records;
     }
 
     /** Notes that the file has a line which the topic has as the record with this id. */

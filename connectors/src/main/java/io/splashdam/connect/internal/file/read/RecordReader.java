@@ -9,9 +9,13 @@ import io.splashdam.connect.format.TextLines;
 import io.splashdam.connect.internal.format.PathFields;
 import io.splashdam.connect.internal.format.TextEncoding;
 import io.splashdam.connect.internal.parse.AmbiguousNumbers;
+import io.splashdam.connect.internal.parse.CsvColumns;
 import io.splashdam.connect.internal.parse.JsonElements;
+import io.splashdam.connect.internal.parse.PlainRows;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
+import io.splashdam.pipeline.internal.lines.LineRun;
+import io.splashdam.pipeline.internal.lines.RunOutput;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
@@ -30,6 +34,10 @@ public final class RecordReader implements AutoCloseable {
             "; replace it with a complete copy, whose earlier lines can arrive a second time";
 
     private static final RecordFormat LINES = new TextLines(false);
+    private static final int RUN_LINES = 256;
+
+    /** A longer line is passed on alone, which limits the memory of a run. */
+    private static final int MAX_RUN_LINE_BYTES = 4 << 10;
 
     public enum Result {
         /** There is more to read now. */
@@ -66,6 +74,12 @@ public final class RecordReader implements AutoCloseable {
     private long line;
     private Fingerprint fingerprint;
     private long checksum;
+
+    /** Null until the first run. */
+    private @Nullable LineRun run;
+
+    /** The lines before this position are passed on alone, because the output has not taken their run. */
+    private long singleUntil;
 
     /** Is set from the beginning of a record that is too long until its end is found. */
     private @Nullable LongRecord tooLong;
@@ -197,6 +211,10 @@ public final class RecordReader implements AutoCloseable {
         long start = position;
         while (position - start < Math.max(1, maxBytes)) {
             if (tooLong != null && passTooLong(tooLong, text, output, sourcePartition, isComplete)) {
+                continue;
+            }
+            if (output instanceof RunOutput runs
+                    && handRun(text, runs, sourcePartition, maxBytes - (position - start))) {
                 continue;
             }
             int end = tooLong == null ? text.end(format, buffer.bytes(), buffer.at(), buffer.filled()) : -1;
@@ -406,6 +424,50 @@ public final class RecordReader implements AutoCloseable {
 
     private BadHeader badHeader(int headerLine, String reason) {
         return new BadHeader(file.location() + " line " + headerLine + ", the header: " + reason);
+    }
+
+    /** Passes on the plain lines that come next, until about {@code maxBytes} were read. Returns false if it has passed on none. */
+    private boolean handRun(TextEncoding text, RunOutput output, String sourcePartition, long maxBytes) {
+        boolean isUsual = hasPassedRow
+                && tooLong == null
+                && position >= singleUntil
+                && text.charset() == null
+                && !text.endsLinesWithCr();
+        if (!isUsual
+                || !pathFields.isEmpty()
+                || !(format instanceof CsvLines csv
+                        && columns instanceof CsvColumns names
+                        && names.plainRows() instanceof PlainRows rows)
+                || !(marks != null && markedLines != null && marks.nextId() instanceof LongSupplier ids)
+                || !output.takesRuns()) {
+            return false;
+        }
+        LineRun lines = run == null ? new LineRun(RUN_LINES) : run;
+        run = lines;
+        lines.begin(markedLines, ids.getAsLong(), line);
+        int end = convert(rows, csv.separator(), maxBytes, lines);
+        boolean isAmbiguous = hasSemicolons && AmbiguousNumbers.mayOccurIn(lines.bytes(), 0, lines.size());
+        if (lines.count() == 0 || isAmbiguous || !output.offerAll(sourcePartition, lines)) {
+            singleUntil = position + end - buffer.at();
+            return false;
+        }
+        take(end, lines.count());
+        return true;
+    }
+
+    /** Fills a run from the buffer, and returns the index after its last line. */
+    private int convert(PlainRows rows, char separator, long maxBytes, LineRun into) {
+        int maxLineBytes = Math.min(MAX_RUN_LINE_BYTES, settings.maxRecordBytes());
+        int at = buffer.at();
+        while (!into.isFull() && at - buffer.at() < maxBytes) {
+            int next = rows.addLine(
+                    buffer.bytes(), at, at + Math.min(maxLineBytes, buffer.filled() - at), separator, into);
+            if (next == PlainRows.NOT_PLAIN) {
+                break;
+            }
+            at = next;
+        }
+        return at;
     }
 
     private void hand(TextEncoding text, int end, SourceOutput output, String sourcePartition) {
