@@ -3,12 +3,14 @@ package io.splashdam.streams.embedded;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.record.BatchView;
 import io.splashdam.broker.record.RecordCursor;
+import io.splashdam.broker.record.RecordSlices;
 import io.splashdam.broker.record.RecordView;
 import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchDecoder {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+    private static final byte[] LINE_KEY = LineHeader.KEY.getBytes(StandardCharsets.UTF_8);
 
     /** The batches that follow a larger one are not decoded ahead. */
     static final int MAX_AHEAD_BYTES = 1 << 20;
@@ -31,6 +34,7 @@ final class BatchDecoder {
     private final SourceBatch out = new SourceBatch();
     private final BatchView view = new BatchView();
     private final RecordCursor cursor = RecordCursor.skippingDamage();
+    private final RecordSlices slices = new RecordSlices();
     private ByteBuffer batches = EMPTY;
     private int at;
     private long position;
@@ -137,8 +141,37 @@ final class BatchDecoder {
 
     /** Returns the size of the keys and values. */
     private int decode(RecordBatch records) {
+        return cursor.open(view).readAll(slices) ? addSlices(records) : addEach(records);
+    }
+
+    private int addSlices(RecordBatch records) {
+        byte[] array = slices.buffer().array();
+        int shift = slices.buffer().arrayOffset();
+        int count = view.count();
+        int firstOrigin = (int) (view.baseOffset() - out.baseOffset());
+        if (records.count() == 0) {
+            records.borrow(array);
+        }
         int bytes = 0;
-        cursor.open(view);
+        for (int i = Math.clamp(position - view.baseOffset(), 0, count); i < count; i++) {
+            add(records.keys(), slices.keyPosition(i) + shift, slices.keyBytes(i));
+            add(records.values(), slices.valuePosition(i) + shift, slices.valueBytes(i));
+            bytes += Math.max(0, slices.keyBytes(i)) + Math.max(0, slices.valueBytes(i));
+            records.endRow(slices.timestampMs(i), firstOrigin + i);
+            int lineAt = slices.positionOfOnlyHeader(i, LINE_KEY);
+            int lineLength = slices.endPosition(i) - lineAt;
+            if (lineAt >= 0 && LineHeader.isOfLaterRow(array, lineAt + shift, lineLength)) {
+                records.setLastLine(lineAt + shift, lineLength);
+            } else {
+                records.setLastHeaders(slices.headers(i, RecordHeader::new));
+            }
+        }
+        return bytes;
+    }
+
+    /** Reads a batch that is compacted or damaged, or whose timestamps are far apart. */
+    private int addEach(RecordBatch records) {
+        int bytes = 0;
         Column keys = records.keys();
         Column values = records.values();
         RecordView record = cursor.record();
@@ -156,13 +189,7 @@ final class BatchDecoder {
             add(values, record.valuePosition() + shift, record.valueBytes());
             bytes += Math.max(0, record.keyBytes()) + Math.max(0, record.valueBytes());
             records.endRow(record.timestampMs(), (int) (record.offset() - out.baseOffset()));
-            int lineAt = record.positionOfOnlyHeader(LineHeader.KEY);
-            int lineLength = record.endPosition() - lineAt;
-            if (lineAt >= 0 && LineHeader.isOfLaterRow(record.buffer().array(), lineAt + shift, lineLength)) {
-                records.setLastLine(lineAt + shift, lineLength);
-            } else if (record.headerCount() > 0) {
-                records.setLastHeaders(headers(record));
-            }
+            records.setLastHeaders(headers(record));
         }
         SkippedRecords.report(partition.topic(), partition.partition(), view, cursor);
         return bytes;

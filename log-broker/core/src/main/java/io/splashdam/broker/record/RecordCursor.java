@@ -199,6 +199,14 @@ public final class RecordCursor {
         return scan.accepts(reader.buffer(), start, end, count);
     }
 
+    /** Finds all records of the current batch at once. Returns false if the batch is unusual, and has to be read with {@link #next}. */
+    public boolean readAll(RecordSlices into) {
+        return damage == null
+                && !isLogAppendTime
+                && lastOffsetDelta >= count - 1
+                && into.read(reader.buffer(), start, end, count, baseTimestamp);
+    }
+
     /** Returns whether the cursor holds the memory of an unusually large batch. */
     boolean isLarge() {
         return compressed.length > BoundedBytes.KEPT_BYTES

@@ -1,6 +1,7 @@
 package io.splashdam.broker.record;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the records of an ordinary, valid batch in one pass that keeps its state in local variables. It never
@@ -24,6 +25,11 @@ final class RecordScan {
      * offset deltas 0, 1, 2 and so on, and none of their numbers takes more than four bytes.
      */
     boolean accepts(ByteBuffer bytes, int from, int end, int count) {
+        return accepts(bytes, from, end, count, null);
+    }
+
+    /** Does the same, and notes where the parts of each record are. */
+    boolean accepts(ByteBuffer bytes, int from, int end, int count, @Nullable RecordSlices slices) {
         int min = Integer.MAX_VALUE;
         int max = Integer.MIN_VALUE;
         int keySigns = 0;
@@ -41,6 +47,9 @@ final class RecordScan {
             long value = number(bytes, after(key, recordEnd), recordEnd);
             if (value(offset) != index || afterHeaders(bytes, after(value, recordEnd), recordEnd) != recordEnd) {
                 return false;
+            }
+            if (slices != null) {
+                slices.set(index, value(timestamp), next(key), value(key), next(value), value(value), recordEnd);
             }
             min = Math.min(min, value(timestamp));
             max = Math.max(max, value(timestamp));
@@ -66,6 +75,11 @@ final class RecordScan {
     /** Returns whether the key of one of the accepted records is null. */
     boolean lacksKey() {
         return lacksKey;
+    }
+
+    /** Returns the position of the bytes that follow a length in an accepted record. */
+    static int afterLength(ByteBuffer bytes, int at, int end) {
+        return next(number(bytes, at, end));
     }
 
     /** Returns the position after the headers, or one beyond {@code end} if they are malformed. */

@@ -147,28 +147,14 @@ public final class RecordView {
         return headers;
     }
 
-    /**
-     * Returns the index in {@link #buffer} at which the value of the record's only header begins. The value extends to {@link
-     * #endPosition}. Returns -1 if the record has other headers, or if the value is null.
-     *
-     * @param key consists of ASCII characters
-     */
-    public int positionOfOnlyHeader(String key) {
-        if (headerCount != 1) {
-            return -1;
-        }
-        headerReader.move(buffer, headersAt, end);
-        int keyLength = headerReader.readLength();
-        if (!isAscii(key, headerReader.skip(keyLength), keyLength)) {
-            return -1;
-        }
-        int length = headerReader.readNullableLength();
-        return length == end - headerReader.position() ? headerReader.position() : -1;
-    }
-
-    /** Returns the index in {@link #buffer} after the last byte of the record. */
-    public int endPosition() {
-        return end;
+    /** Makes {@link #headers} return the valid headers at a position, which begin with their number. */
+    RecordView atHeaders(ByteBuffer bytes, int position, int endOfRecord) {
+        headerReader.move(bytes, position, endOfRecord);
+        buffer = bytes;
+        end = endOfRecord;
+        headerCount = headerReader.readLength();
+        headersAt = headerReader.position();
+        return this;
     }
 
     private <H> H readHeader(VarintReader reader, BiFunction<String, byte @Nullable [], H> create) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,44 @@ class RecordScanTest {
             }
         }
         assertThat(rejected).isGreaterThan(ROUNDS / 10);
+    }
+
+    @Test
+    void slicesHaveTheRecordsOfTheCursor() {
+        long seed = Long.getLong("splashdam.seed", 20261226L);
+        Random random = new Random(seed);
+        var slices = new RecordSlices();
+        int compared = 0;
+        for (int round = 0; round < ROUNDS / 3; round++) {
+            ByteBuffer bytes = batch(random);
+            if (random.nextBoolean()) {
+                bytes.put(random.nextInt(BatchView.HEADER_BYTES, bytes.limit()), (byte) (random.nextInt(8) - 2));
+            }
+            boolean isOrdinary = cursor.open(new BatchView().wrap(bytes, 0)).readAll(slices);
+            for (int index = 0; isOrdinary && cursor.next(); index++, compared++) {
+                RecordView record = cursor.record();
+                assertThat(List.of(
+                                slices.timestampMs(index),
+                                slices.keyPosition(index),
+                                slices.keyBytes(index),
+                                slices.valuePosition(index),
+                                slices.valueBytes(index),
+                                slices.headers(index, RecordScanTest::text)))
+                        .as("round %s; repeat with -Dtest=RecordScanTest -Dsplashdam.seed=%s", round, seed)
+                        .isEqualTo(List.of(
+                                record.timestampMs(),
+                                record.keyPosition(),
+                                record.keyBytes(),
+                                record.valuePosition(),
+                                record.valueBytes(),
+                                record.headers(RecordScanTest::text)));
+            }
+        }
+        assertThat(compared).isGreaterThan(ROUNDS / 6);
+    }
+
+    private static String text(String key, byte @Nullable [] value) {
+        return key + Arrays.toString(value);
     }
 
     @Test
