@@ -2,7 +2,8 @@ package io.splashdam.streams.kstream;
 
 import io.splashdam.streams.AutoOffsetReset;
 import io.splashdam.streams.Topology;
-import io.splashdam.streams.kstream.internals.EventTimes;
+import io.splashdam.streams.kstream.internals.EventTimeExtractor;
+import io.splashdam.streams.kstream.internals.FunctionCall;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.serde.JsonSerde;
 import java.time.Instant;
@@ -181,15 +182,9 @@ public class Consumed<K, V> {
      * whose time is null or before 1970 fails like an unreadable one. A tombstone is not passed to the function, and gets the
      * greatest timestamp of its partition so far. Kafka Streams does not have this method.
      */
-    @SuppressWarnings("unchecked")
     public Consumed<K, V> withEventTime(Function<? super V, @Nullable Instant> time) {
         Objects.requireNonNull(time, "time cannot be null");
-        return withTimestampExtractor((record, partitionTimeMs) -> {
-            if (record.value() == null) {
-                return Math.max(0, partitionTimeMs);
-            }
-            return EventTimes.toTimestamp(time.apply((V) record.value()), record.value());
-        });
+        return withTimestampExtractor(new EventTimeExtractor(time, FunctionCall.ofCaller()));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.CodecSerde;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.JsonClass;
+import io.splashdam.streams.engine.serde.TimeReader;
 import io.splashdam.streams.engine.values.Jackson2;
 import io.splashdam.streams.engine.values.JsonDoubts;
 import io.splashdam.streams.engine.values.JsonFactories;
@@ -16,8 +17,10 @@ import io.splashdam.streams.engine.values.Kotlin;
 import io.splashdam.streams.engine.values.SealedJson;
 import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.engine.values.ValueModules;
+import java.lang.constant.ClassDesc;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -249,6 +252,24 @@ final class JsonCodec<T> implements CodecSerde<T> {
         } catch (RuntimeException e) {
             return null;
         }
+    }
+
+    @Override
+    public @Nullable TimeReader timeReader(ClassDesc owner, String accessor) {
+        PlainRecordReader plain = quickReader == null || isOfKeys ? null : PlainRecordReader.of(type);
+        if (plain == null || plain.runsUserCode() || !owner.descriptorString().equals(type.descriptorString())) {
+            return null;
+        }
+        int component = plain.indexOfInstant(accessor);
+        return component < 0
+                ? null
+                : (bytes, at, length) -> toTimestamp(plain.readInstant(bytes, at, length, component));
+    }
+
+    private static long toTimestamp(@Nullable Instant time) {
+        return time == null || time.getEpochSecond() < 0 || time.getEpochSecond() >= Long.MAX_VALUE / 1_000
+                ? TimeReader.UNKNOWN
+                : time.toEpochMilli();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.splashdam.streams.serde;
 
+import java.lang.reflect.RecordComponent;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -158,6 +160,38 @@ final class PlainRecordReader {
         } while (in.skip(','));
         boolean isComplete = Long.bitCount(present) == values.length || mayLackRest(present);
         return isComplete && in.skip('}') ? rules.create(values) : null;
+    }
+
+    /** Returns the index of the component with a name, or -1 unless that is an instant. */
+    int indexOfInstant(String name) {
+        RecordComponent[] components = type.getRecordComponents();
+        for (int i = 0; i < components.length; i++) {
+            if (components[i].getName().equals(name) && components[i].getType() == Instant.class) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Reads an object up to the first field of a component. Returns its instant, or null if only the whole object can tell. */
+    @Nullable
+    Instant readInstant(byte[] bytes, int at, int length, int component) {
+        var in = new PlainJsonCursor(bytes, at, length);
+        try {
+            int name = -1;
+            for (char before = '{'; in.skip(before); before = ',') {
+                Name[] known = names;
+                name = ++name < known.length && in.skip(known[name].text) ? name : readOtherName(in);
+                if (name >= 0 && names[name].component == component) {
+                    return types[component].read(in) instanceof Instant time ? time : null;
+                } else if (name < 0 || !in.skipValue()) {
+                    break;
+                }
+            }
+        } catch (RuntimeException e) {
+            // Reading the whole value explains the failure.
+        }
+        return null;
     }
 
     /** Reads a name that does not follow the last one in {@link #names}. Returns its index there, or -1. */

@@ -7,8 +7,11 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.RowPartitioner;
 import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.operator.RowTopicExtractor;
+import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.TimeReader;
 import io.splashdam.streams.engine.topology.SinkPartitioner;
+import io.splashdam.streams.kstream.internals.EventTimeExtractor;
 import io.splashdam.streams.processor.StreamPartitioner;
 import io.splashdam.streams.processor.TimestampExtractor;
 import io.splashdam.streams.processor.TopicNameExtractor;
@@ -37,6 +40,9 @@ public final class UserChoices {
     private record Times(TimestampExtractor extractor) implements RowTimestampExtractor {
         @Override
         public long timeMs(Origin origin, Row row, long partitionTimeMs) {
+            if (extractor instanceof EventTimeExtractor ofValue) {
+                return ofValue.timeMs(row.value().get(), partitionTimeMs);
+            }
             return extractor.extract(
                     new ConsumerRecord<>(
                             origin.topic(),
@@ -51,6 +57,15 @@ public final class UserChoices {
                             new RecordHeaders(row.headers()),
                             Optional.empty()),
                     partitionTimeMs);
+        }
+
+        @Override
+        public @Nullable TimeReader timeReader(Codec<?> values) {
+            return extractor instanceof EventTimeExtractor ofValue
+                    ? ofValue.accessor()
+                            .map(time -> values.timeReader(time.owner(), time.name()))
+                            .orElse(null)
+                    : null;
         }
 
         @Override

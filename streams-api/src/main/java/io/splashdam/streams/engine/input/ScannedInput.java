@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.input;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.SourceBatch;
+import io.splashdam.streams.engine.operator.Column;
 import io.splashdam.streams.engine.operator.RecordBatch;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.order.InputOrder;
@@ -12,6 +13,7 @@ import io.splashdam.streams.engine.order.ReplayTimes;
 import io.splashdam.streams.engine.order.SnapshotHeader;
 import io.splashdam.streams.engine.order.TimedPosition;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.TimeReader;
 import io.splashdam.streams.engine.source.Snapshot;
 import io.splashdam.streams.engine.task.TaskInput;
 import io.splashdam.streams.engine.time.InputHold;
@@ -34,6 +36,10 @@ final class ScannedInput {
     private final TaskInput reader;
     private final LongUnaryOperator logicalTimesMs;
     private final InputContext context;
+
+    /** Null if the scan has to deserialize each record, or reads no values. */
+    private final @Nullable TimeReader times;
+
     private final TimedPosition ignored = new TimedPosition(new Position());
     private long bytesSinceEnd;
 
@@ -71,6 +77,7 @@ final class ScannedInput {
         this.hold = hold;
         this.reader = reader;
         this.context = context;
+        this.times = order.extractsTimestamps() ? reader.timeReader() : null;
         awaitWriters();
     }
 
@@ -81,7 +88,7 @@ final class ScannedInput {
     /** Returns the codec with which {@link #scan} reads the values, or null if it reads none. */
     @Nullable
     Codec<?> valueCodec() {
-        return order.extractsTimestamps() ? reader.usedValueCodec() : null;
+        return order.extractsTimestamps() && times == null ? reader.usedValueCodec() : null;
     }
 
     InputHold hold() {
@@ -199,7 +206,7 @@ final class ScannedInput {
                 hold.onScannedSnapshot(offset, snapshot);
             }
             long timestampMs = order.extractsTimestamps()
-                    ? reader.extractTimestamp(records, index, partition(), offset, hold.scannedTimeMs(writer))
+                    ? extractTimestamp(records, index, offset, writer)
                     : records.timestampMs(index);
             if (!advancesTime(timestampMs)) {
                 continue;
@@ -215,6 +222,16 @@ final class ScannedInput {
         if (hold.neededScan() == InputHold.Scan.FIRST) {
             context.lags().onScanned(records.count());
         }
+    }
+
+    private long extractTimestamp(RecordBatch records, int index, long offset, long writer) {
+        Column values = records.values();
+        long timestampMs = times == null || values.length(index) < 0
+                ? TimeReader.UNKNOWN
+                : times.timeMs(values.bytes(), values.at(index), values.length(index));
+        return timestampMs >= 0
+                ? timestampMs
+                : reader.extractTimestamp(records, index, partition(), offset, hold.scannedTimeMs(writer));
     }
 
     /** Returns the logical time that the processed records of its lane or a replay give a record. */

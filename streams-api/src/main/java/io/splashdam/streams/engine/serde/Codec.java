@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.serde;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.ExpectedField;
+import java.lang.constant.ClassDesc;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.header.Headers;
@@ -47,6 +48,11 @@ public interface Codec<T> {
      * this method at any time, so it neither fails nor runs code of the application.
      */
     default @Nullable T deserializeAhead(byte[] bytes, int at, int length) {
+        return null;
+    }
+
+    /** Returns a reader for the instant that an accessor returns for each readable value, or null if that requires the whole value. */
+    default @Nullable TimeReader timeReader(ClassDesc owner, String accessor) {
         return null;
     }
 

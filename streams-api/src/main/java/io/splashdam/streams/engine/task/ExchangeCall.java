@@ -35,7 +35,7 @@ final class ExchangeCall {
         if (key == null || value == null) {
             return false;
         }
-        exchange.call(target, in, key, value);
+        exchange.call(target, in, key, value, true);
         return true;
     }
 

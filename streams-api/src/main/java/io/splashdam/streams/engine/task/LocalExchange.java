@@ -29,10 +29,10 @@ final class LocalExchange implements SinkTarget {
     }
 
     /** Lets the task of the partition process a record. The time counts for its operators alone. */
-    void call(LocalPartition target, Row sent, Field key, Field value) {
+    void call(LocalPartition target, Row sent, Field key, Field value, boolean isCleaned) {
         int operator = writer.pause();
         try {
-            target.pass(sent, key, value);
+            target.pass(sent, key, value, isCleaned);
         } finally {
             writer.resume(operator);
         }
@@ -53,7 +53,7 @@ final class LocalExchange implements SinkTarget {
     public void append(int partition, Row serialized) {
         LocalPartition target = partitions[partition];
         if (target.isCalled()) {
-            call(target, serialized, serialized.key(), serialized.value());
+            call(target, serialized, serialized.key(), serialized.value(), false);
         } else {
             target.add(serialized, keptBytes(serialized.value()));
         }

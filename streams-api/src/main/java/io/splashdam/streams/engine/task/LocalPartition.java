@@ -70,9 +70,9 @@ public final class LocalPartition {
     }
 
     /** Lets the reading task process a record, without a copy. */
-    void pass(Row sent, Field key, Field value) {
+    void pass(Row sent, Field key, Field value, boolean isCleaned) {
         TaskInput input = reader();
-        input.read(sent, key, value, partition);
+        input.read(sent, key, value, partition, isCleaned);
         input.process();
     }
 

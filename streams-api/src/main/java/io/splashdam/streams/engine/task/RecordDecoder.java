@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.operator.RowTimestampExtractor;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
+import io.splashdam.streams.engine.serde.TimeReader;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.kstream.internals.EventTimes;
@@ -38,6 +39,9 @@ final class RecordDecoder {
     /** True if only the timestamp -1 drops a record. In Kafka Streams, each time before 1970 does. */
     private final boolean refusesEarlyTimes;
 
+    /** The last record with its extracted timestamp. */
+    private @Nullable Row timed;
+
     /** @param hasSourceRecords true if the records are those of a source topic, even if they have passed an exchange */
     RecordDecoder(SourceNode node, RecordFormat format, boolean hasSourceRecords, FailurePolicy policy) {
         this.extractor = node.timestampExtractor() instanceof RowTimestampExtractor times ? times.forTask() : null;
@@ -50,6 +54,13 @@ final class RecordDecoder {
 
     boolean hasExtractor() {
         return extractor != null;
+    }
+
+    /** Returns a reader that finds the timestamps of the extractor without deserializing the records, or null. */
+    @Nullable
+    TimeReader timeReader(RecordFormat format) {
+        boolean isPlain = format.hasValues() && !format.hasChanges() && !format.usesHeaders();
+        return extractor != null && isPlain ? extractor.timeReader(format.value()) : null;
     }
 
     boolean isEager() {
@@ -91,7 +102,7 @@ final class RecordDecoder {
             if (timestampMs < -1 && refusesEarlyTimes) {
                 throw EventTimes.tooEarly(timestampMs);
             }
-            return timestampMs < 0 ? null : row.withTimestamp(timestampMs);
+            return timestampMs < 0 ? null : withTimestamp(row, timestampMs);
         }
         if (row.timestampMs() < 0) {
             throw new IllegalArgumentException("A record of " + origin.topic() + " has the negative timestamp "
@@ -101,6 +112,15 @@ final class RecordDecoder {
                     + " UsePartitionTimeOnInvalidTimestamp");
         }
         return row;
+    }
+
+    // A reusable row keeps its fields.
+    @SuppressWarnings("ReferenceEquality")
+    private Row withTimestamp(Row row, long timestampMs) {
+        if (timed == null || timed.key() != row.key() || timed.value() != row.value()) {
+            timed = row.withTimestamp(timestampMs);
+        }
+        return timed.reuse(timestampMs, row.headers(), row.origin());
     }
 
     /** Returns the key that {@link #decode} gives a record of a source topic, without reading the value. */

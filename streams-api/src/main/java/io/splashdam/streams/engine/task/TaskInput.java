@@ -26,6 +26,7 @@ import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.order.PositionHeader;
 import io.splashdam.streams.engine.order.Sequencer;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.engine.serde.TimeReader;
 import io.splashdam.streams.engine.source.LineHeader;
 import io.splashdam.streams.engine.topology.KeyRoute;
 import io.splashdam.streams.engine.topology.Profile;
@@ -194,6 +195,11 @@ public final class TaskInput {
         return isPlain && hasReadValue ? format.value() : null;
     }
 
+    /** Returns a reader that finds the result of {@link #extractTimestamp} in the bytes of most values, or null. */
+    public @Nullable TimeReader timeReader() {
+        return formats == null && sourceHeader == null ? decoder.timeReader(format) : null;
+    }
+
     /** Returns false if no operator reads the values. */
     public boolean readsValues() {
         return format.hasValues();
@@ -219,11 +225,21 @@ public final class TaskInput {
         stores = ofTask;
     }
 
-    /** Reads a record that the sink of an exchange passes with this key and value. They must not change until it has been processed. */
-    void read(Row sent, Field key, Field value, TopicPartition partition) {
+    /**
+     * Reads a record that the sink of an exchange passes with this key and value. They must not change until it has been processed.
+     *
+     * @param isCleaned true if the record has the headers that operators see, and the sink has added none
+     */
+    void read(Row sent, Field key, Field value, TopicPartition partition, boolean isCleaned) {
         Origin source = sent.origin();
         origin.moveTo(partition, source == null ? null : source.read(), source == null ? 0 : source.readOffset());
-        begin(sent.timestampMs(), sent.headers());
+        if (isCleaned && sourceHeader == null && topicId == null) {
+            origin.setLine(null);
+            InputHeader.take(List.of(), origin);
+            raw.reuse(sent.timestampMs(), sent.headers(), origin);
+        } else {
+            begin(sent.timestampMs(), sent.headers());
+        }
         wrap(key, format.key(), raw.key());
         wrap(value, format.value(), raw.value());
         if (source != null) {

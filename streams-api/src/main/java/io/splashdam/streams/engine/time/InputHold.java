@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds time for the records of an input partition that have not been processed, so that they cannot become late
@@ -66,6 +67,11 @@ public final class InputHold {
 
     /** The greatest scanned timestamp of each writer. Each writer has an order of its own. */
     private final Map<Long, long[]> scannedMs = new HashMap<>();
+
+    /** The entry of {@link #lastWriter} in {@link #scannedMs}, or null. */
+    private long @Nullable [] ofLastWriter;
+
+    private long lastWriter;
 
     /** What the scan holds, whether it is running or has ended. */
     private long scanHeldMs = NONE;
@@ -202,7 +208,11 @@ public final class InputHold {
     }
 
     private long[] timeOf(long writer) {
-        return scannedMs.computeIfAbsent(writer, any -> new long[] {newestMs});
+        if (ofLastWriter == null || writer != lastWriter) {
+            ofLastWriter = scannedMs.computeIfAbsent(writer, any -> new long[] {newestMs});
+            lastWriter = writer;
+        }
+        return ofLastWriter;
     }
 
     /**
@@ -298,6 +308,7 @@ public final class InputHold {
         }
         if (scan == Scan.NONE && offset >= scannedOffset) {
             scannedMs.clear();
+            ofLastWriter = null;
         }
         if (continuesHold && !scansExisting && offset >= firstArrivalOffset) {
             continuesHold = false;
