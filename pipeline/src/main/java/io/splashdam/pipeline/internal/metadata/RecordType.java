@@ -37,6 +37,11 @@ public record RecordType<T>(String id, int partition, Function<T, String> encode
         return new RecordType<>(id, PROGRESS, encoder, decoder);
     }
 
+    /** Returns a copy that writes the same JSON with a function, for a type that has a record for each row of a table. */
+    public RecordType<T> writtenBy(Function<T, String> toJson) {
+        return new RecordType<>(id, partition, toJson, decoder);
+    }
+
     String key(String name) {
         return id + "/" + name;
     }

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +37,16 @@ public final class RowTypes {
     private static final int SAFE_DIGITS_OF_INT = 9;
     private static final int SAFE_DIGITS_OF_LONG = 18;
     private static final Pattern NESTED = Pattern.compile("[\\[{]");
-    private static final Pattern INTEGER = Pattern.compile("-?\\d+");
 
     private final List<RowClass> classes = new ArrayList<>();
     private final boolean isChosenByFields;
     private final Map<List<String>, Shape> shapes = new HashMap<>();
     private final Map<String, FieldType> typesInTopic = new LinkedHashMap<>();
+
+    /** Consecutive rows often have the same day or constant, and Jackson then converts it once. */
+    private final Map<Field, Conversion> lastConversions = new IdentityHashMap<>();
+
+    private record Conversion(Object value, Object result) {}
 
     /** Holds a key or a value in the form that a sink gets, and the types of its fields. */
     // Instances are never compared.
@@ -193,7 +198,7 @@ public final class RowTypes {
     }
 
     /** Returns a value of {@link JsonRow}, or a literal with any JSON. */
-    private static @Nullable Object convert(String name, @Nullable Object value, @Nullable Field field)
+    private @Nullable Object convert(String name, @Nullable Object value, @Nullable Field field)
             throws BadRowException {
         if (field == null || value == null || isInItsForm(value, field)) {
             return value;
@@ -201,6 +206,15 @@ public final class RowTypes {
         if (value instanceof String text && isShortInteger(text, field)) {
             return new Literal(text);
         }
+        Conversion last = lastConversions.get(field);
+        if (last == null || !last.value.equals(value)) {
+            last = new Conversion(value, convertWithJackson(name, value, field));
+            lastConversions.put(field, last);
+        }
+        return last.result;
+    }
+
+    private static Object convertWithJackson(String name, Object value, Field field) throws BadRowException {
         String json = appendValue(value, new StringBuilder()).toString();
         try {
             boolean containsJson = field.type().kind() == Kind.JSON
@@ -222,12 +236,21 @@ public final class RowTypes {
             return switch (field.type().kind()) {
                 case BOOLEAN -> literal.isBoolean();
                 // pandas writes 5.0, which PostgreSQL does not accept as an integer.
-                case INT, LONG, BIGINTEGER -> INTEGER.matcher(literal.text()).matches();
+                case INT, LONG, BIGINTEGER -> isInteger(literal.text());
                 case BIGDECIMAL -> !literal.isBoolean();
                 default -> false;
             };
         }
         return value instanceof Nested || field.javaType().hasRawClass(String.class);
+    }
+
+    private static boolean isInteger(String literal) {
+        for (int i = literal.startsWith("-") ? 1 : 0; i < literal.length(); i++) {
+            if (literal.charAt(i) < '0' || literal.charAt(i) > '9') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns true for digits without a leading zero that are too few to exceed the field, if that is an int or a long. */

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /**
  * Stores the progress of a source among the {@link PipelineRecords}. A task reads it after it has opened its transaction, which
@@ -29,7 +30,7 @@ public final class SourceOffsets {
 
     /** Named {@code SOURCE/PARTITION}. The other types have the name of the source. */
     private static final RecordType<Offset> OFFSET =
-            RecordType.of("offset", Offset.class).inProgressPartition();
+            RecordType.of("offset", Offset.class).inProgressPartition().writtenBy(Offset::toJson);
 
     private static final RecordType<Target> TARGET =
             RecordType.of("target", Target.class).inProgressPartition();
@@ -55,7 +56,13 @@ public final class SourceOffsets {
     private boolean hasLaterRows;
 
     /** @param at the offset in one source partition, in the format of the source */
-    private record Offset(String at) {}
+    private record Offset(String at) {
+        String toJson() {
+            var json = new StringBuilder("{\"at\":\"");
+            JsonStringEncoder.getInstance().quoteAsString(at, json);
+            return json.append("\"}").toString();
+        }
+    }
 
     /** Identifies the topic that has received the records. */
     private record Target(String topicId) {
