@@ -203,6 +203,16 @@ final class EmbeddedSource implements RecordSource {
     }
 
     @Override
+    public boolean hasUndecoded() {
+        for (Input input : inputs) {
+            if (!input.reader.isPaused() && !input.isDeleted && !input.decoder.isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
     public boolean hasBacklog() {
         for (Input input : inputs) {
             if (!input.reader.isPaused() && !isReadToEnd(input.partition)) {

@@ -181,7 +181,7 @@ public record InstanceContext(
                 metrics,
                 settings.offsetReset(),
                 cacheSize(threadCount),
-                Math.min(maxShareBytes(), settings.number("commit.max.bytes")));
+                Math.min(maxShareBytes(), settings.maxCommitBytes()));
     }
 
     private CacheSize cacheSize(int threadCount) {

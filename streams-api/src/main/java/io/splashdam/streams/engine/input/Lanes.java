@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the records of one partition by their writers. If one writer is far ahead of another, its records do not fit
@@ -101,10 +102,18 @@ final class Lanes {
     /** Copies the records of the next batch to their lanes. Above {@code maxBytes}, each lane keeps only its share. */
     void split(SourceBatch batch, long round, long maxBytes) {
         long shareBytes = sizeBytes() > maxBytes ? maxBytes / byWriter.size() : Long.MAX_VALUE;
+        Lane only = onlyLaneOf(batch);
+        boolean isWhole = only != null
+                && only.addedOffset() == cursor
+                && cursor <= batch.offset(0)
+                && only.sizeBytes() <= shareBytes;
         Map<Lane, SourceBatch> taken = new HashMap<>();
         Map<Lane, Long> skippedFrom = new HashMap<>();
         RecordBatch records = batch.records();
-        for (int index = 0; index < records.count(); index++) {
+        if (isWhole) {
+            taken.put(only, only.queue().context().copy(batch, round));
+        }
+        for (int index = 0; !isWhole && index < records.count(); index++) {
             long offset = batch.offset(index);
             Lane lane = of(writerOf(records, index, batch.partition().partition()));
             if (lane.addedOffset() < cursor || offset < lane.addedOffset()) {
@@ -120,7 +129,7 @@ final class Lanes {
         for (Lane lane : all()) {
             SourceBatch ofLane = taken.get(lane);
             if (ofLane != null) {
-                ofLane.end(batch.nextOffset(), 0);
+                ofLane.end(batch.nextOffset(), ofLane.bytes());
                 lane.add(ofLane);
             } else if (lane.addedOffset() >= cursor) {
                 lane.advanceTo(Math.max(lane.addedOffset(), skippedFrom.getOrDefault(lane, batch.nextOffset())));
@@ -128,6 +137,22 @@ final class Lanes {
         }
         cursor = batch.nextOffset();
         seenOffset = Math.max(seenOffset, cursor);
+    }
+
+    /** Returns the lane that all records of a batch belong to, or null. */
+    private @Nullable Lane onlyLaneOf(SourceBatch batch) {
+        RecordBatch records = batch.records();
+        int partition = batch.partition().partition();
+        if (isPacked || records.count() == 0) {
+            return null;
+        }
+        long writer = writerOf(records, 0, partition);
+        for (int index = 1; index < records.count(); index++) {
+            if (writerOf(records, index, partition) != writer) {
+                return null;
+            }
+        }
+        return of(writer);
     }
 
     private long writerOf(RecordBatch records, int index, int partition) {

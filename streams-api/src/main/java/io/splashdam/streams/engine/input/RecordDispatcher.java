@@ -224,7 +224,7 @@ public final class RecordDispatcher {
         scanner.followSnapshots();
         refresh();
         awaited.clear();
-        long maxBytes = Math.min(MAX_QUEUE_BYTES, InputMemory.share(MAX_TOTAL_BYTES) / Math.max(1, queues.size()));
+
         Set<TopicPartition> full = new HashSet<>();
         for (ConnectedTasks group : groups) {
             List<Lane> lanes = group.block();
@@ -233,9 +233,7 @@ public final class RecordDispatcher {
                 awaited.put(group.tasks().iterator().next(), lanes);
             }
             for (RecordQueue queue : group.queues()) {
-                // Skipping begins at the whole share, so a queue that is paused at a half rarely has to read again.
-                long limit = queue.isSplit() ? Math.min(MAX_QUEUE_BYTES, maxSplitBytes() / 2) : maxBytes;
-                if (!queue.readFor(lanes) && queue.sizeBytes() > limit) {
+                if (!queue.readFor(lanes) && isFull(queue)) {
                     full.add(queue.partition());
                 }
             }
@@ -247,6 +245,17 @@ public final class RecordDispatcher {
                     .toList());
         }
         return full;
+    }
+
+    /** Returns true if a partition has a queue that is below its limit. */
+    public boolean hasRoom(TopicPartition partition) {
+        return queues.get(partition) instanceof RecordQueue queue && !isFull(queue);
+    }
+
+    private boolean isFull(RecordQueue queue) {
+        // Skipping begins at the whole share, so a queue that is paused at a half rarely has to read again.
+        long shareBytes = queue.isSplit() ? maxSplitBytes() / 2 : InputMemory.share(MAX_TOTAL_BYTES) / queues.size();
+        return queue.sizeBytes() > Math.min(MAX_QUEUE_BYTES, shareBytes);
     }
 
     /** Called before each poll. What arrives during a pause is a backlog, like the input at the start. */

@@ -99,6 +99,11 @@ class BoundedSource implements RecordSource {
     }
 
     @Override
+    public boolean hasUndecoded() {
+        return source.hasUndecoded();
+    }
+
+    @Override
     public boolean isReadToEnd(TopicPartition partition) {
         return stopped.containsKey(partition) ? limit.isSet() : source.isReadToEnd(partition);
     }

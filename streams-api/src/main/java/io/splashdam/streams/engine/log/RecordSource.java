@@ -60,6 +60,11 @@ public interface RecordSource extends AutoCloseable {
         return false;
     }
 
+    /** Returns true if the source holds further records of a partition that is not paused, and {@link #pause} holds them back at once. */
+    default boolean hasUndecoded() {
+        return false;
+    }
+
     /**
      * Returns false if the log may have records of a partition that have not been returned yet. If records are ordered
      * by timestamp, other partitions wait for them (KIP-695). Records from the last stable offset on do not count.

@@ -36,13 +36,17 @@ public final class LogContext {
         return context == null ? body : ofApplication(context.applicationId, body);
     }
 
+    /** Returns null on a thread of the user. */
+    static @Nullable LogContext ofCurrentThread() {
+        return CURRENT.get();
+    }
+
     /** Called when the thread begins or continues to work for a task. */
     // A task passes the same object each time.
     @SuppressWarnings({"ReferenceEquality", "StringEquality"})
-    static void enterTask(String id) {
-        LogContext context = CURRENT.get();
-        if (context != null && context.task != id) {
-            context.task = id;
+    void enterTask(String id) {
+        if (task != id) {
+            task = id;
             MDC.put(TASK, id);
         }
     }

@@ -30,6 +30,7 @@ public final class TaskMeter {
     private volatile List<RawStore> stores = List.of();
     private volatile Thread thread = Thread.currentThread();
     private volatile SerdeMeter serdes = SerdeMeter.ofCurrentThread();
+    private @Nullable LogContext logContext = LogContext.ofCurrentThread();
     private volatile Waiting waiting = Waiting.NONE;
     private volatile String causeOfWait = "";
     private volatile Map<String, WaitingResults> waitingResults = Map.of();
@@ -148,6 +149,7 @@ public final class TaskMeter {
     public void moveToCurrentThread() {
         thread = Thread.currentThread();
         serdes = SerdeMeter.ofCurrentThread();
+        logContext = LogContext.ofCurrentThread();
     }
 
     /** Sets the function that describes the position of the current record. Other threads call it. */
@@ -171,17 +173,23 @@ public final class TaskMeter {
 
     /** Called when the thread has returned from the other task. */
     public void resume(int operator) {
-        LogContext.enterTask(id);
+        nameInLog();
         exit(operator);
     }
 
     int enter(int operator) {
         int caller = running;
         if (caller == IDLE && operator != IDLE) {
-            LogContext.enterTask(id);
+            nameInLog();
         }
         running = operator;
         return caller;
+    }
+
+    private void nameInLog() {
+        if (logContext != null) {
+            logContext.enterTask(id);
+        }
     }
 
     void exit(int caller) {

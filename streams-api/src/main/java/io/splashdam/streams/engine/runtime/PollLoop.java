@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.runtime;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.commit.CommitSchedule;
 import io.splashdam.streams.engine.commit.CommitSchedule.Pressure;
 import io.splashdam.streams.engine.commit.CommitSchedule.Step;
@@ -10,6 +11,8 @@ import io.splashdam.streams.engine.log.SourceBatch;
 import io.splashdam.streams.engine.metrics.LogContext;
 import io.splashdam.streams.engine.metrics.ThreadMetrics;
 import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +42,9 @@ final class PollLoop {
 
     /** True if records have been read that may be later than those of a new partition. */
     private boolean isAwaitingPlan;
+
+    /** The partitions that the last poll has paused. */
+    private Set<TopicPartition> full = Set.of();
 
     private boolean isPaused;
     private boolean isAwaitingCalls;
@@ -90,7 +96,7 @@ final class PollLoop {
         int records = process();
         LogContext.leaveTask();
         boolean hasProgress = records > 0 || hasRead;
-        CommitSchedule.Work work = work();
+        CommitSchedule.Work work = work(records > 0 && hasPausedBacklog());
         schedule.onWorked(clock.millis(), hasProgress && work.hasQueued());
         schedule.onProcessed(
                 records, hasMinimumCommit.getAsBoolean() && mayProcess() && (hasProgress || engine.hasNext()));
@@ -111,13 +117,20 @@ final class PollLoop {
      * Polls even if records are queued, because a member has to take part in rebalances. Returns true if it has read.
      */
     private boolean poll(long maxWaitMs) {
-        source.pause(dispatcher.prepareRead());
+        full = dispatcher.prepareRead();
+        source.pause(full);
         SourceBatch batch = source.poll(Math.min(maxWaitMs, waitMs()));
         boolean hasRead = batch != null;
         int records = 0;
-        for (; batch != null; batch = source.hasFetched() ? source.poll(0) : null) {
+        for (; batch != null; batch = source.hasFetched() || source.hasUndecoded() ? source.poll(0) : null) {
             records += batch.records().count();
             engine.add(batch);
+            // A backlog fills all queues at once, so that the rest of the loop runs once for many batches.
+            if (source.hasUndecoded() && !dispatcher.hasRoom(batch.partition())) {
+                full = new HashSet<>(full);
+                full.add(batch.partition());
+                source.pause(full);
+            }
         }
         metrics.polled(records);
         return hasRead;
@@ -130,7 +143,8 @@ final class PollLoop {
         if (mayProcess() && engine.hasNext()) {
             return isAwaitingPlan ? 1 : 0;
         }
-        long commitMs = tasks.canCommit() && !isAwaitingCalls ? schedule.waitMs(clock.millis(), work()) : MAX_WAIT_MS;
+        long commitMs =
+                tasks.canCommit() && !isAwaitingCalls ? schedule.waitMs(clock.millis(), work(false)) : MAX_WAIT_MS;
         return Math.min(MAX_WAIT_MS, Math.min(commitMs, Math.min(engine.asyncDueInMs(), dispatcher.roundDueInMs())));
     }
 
@@ -185,12 +199,17 @@ final class PollLoop {
         }
     }
 
-    private CommitSchedule.Work work() {
+    /** Returns true if a queue that was full has room again, and its partition has further records. The thread has then not caught up. */
+    private boolean hasPausedBacklog() {
+        return full.stream().anyMatch(partition -> dispatcher.hasRoom(partition) && !source.isReadToEnd(partition));
+    }
+
+    private CommitSchedule.Work work(boolean hasPausedBacklog) {
         return new CommitSchedule.Work(
                 engine.hasUncommitted(),
                 committer.isCommitting(),
                 engine.hasPendingAsyncCalls(),
-                dispatcher.isBusy() || source.hasBacklog(),
+                hasPausedBacklog || dispatcher.isBusy() || source.hasBacklog(),
                 isPaused && engine.hasUncommitted() ? Pressure.COMMIT : committer.pressure());
     }
 }

@@ -221,6 +221,12 @@ public final class AppSettings {
         return number(hasOldName ? "cache.max.bytes.buffering" : "statestore.cache.max.bytes");
     }
 
+    /** Returns {@code commit.max.bytes}. A thread has two buffers of this size, and a backlog needs fewer commits with larger ones. */
+    public long maxCommitBytes() {
+        long bytes = number("commit.max.bytes");
+        return bytes >= 0 ? bytes : Math.clamp(Runtime.getRuntime().maxMemory() / 128, 4 << 20, 16 << 20);
+    }
+
     /** Returns true if the application has chosen the size of the cache, which then does not grow. */
     public boolean isCacheSizeGiven() {
         return given.containsKey("statestore.cache.max.bytes") || given.containsKey("cache.max.bytes.buffering");

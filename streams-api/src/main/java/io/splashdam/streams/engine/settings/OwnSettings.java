@@ -35,8 +35,9 @@ final class OwnSettings extends SettingTable {
                 .means("The time between commits when all input has been read. With -1 it is a given"
                         + " `commit.interval.ms`. Otherwise an application that runs exactly once has 0 on a single embedded node and 10"
                         + " elsewhere, except with the jar that replaces Kafka Streams.");
-        define("commit.max.bytes", Type.LONG, 4L << 20, atLeast(1))
-                .means("A commit begins early when its outputs have this size.");
+        define("commit.max.bytes", Type.LONG, -1L, atLeast(-1))
+                .means(
+                        "A commit begins early when its outputs have this size. With -1 it is 1/128 of the heap, from 4 to 16 MiB.");
         define("create.missing.topics", Type.BOOLEAN, false)
                 .means("Creates the topics that the topology names, with the brokers' `num.partitions`. Those from"
                         + " which stores are restored are compacted.");

@@ -57,6 +57,8 @@ public final class IdDigest {
     private final MessageDigest sha256 = newSha256();
     private final ByteSink bytes = new ByteSink(64);
     private final Map<Class<?>, Shape> shapes = new HashMap<>();
+    private @Nullable Class<?> lastType;
+    private Shape lastShape = new Shape(0, null);
 
     /** The objects whose fields are being written. Jackson's annotations allow cycles. */
     private final Set<Object> owners = Collections.newSetFromMap(new IdentityHashMap<>(4));
@@ -215,8 +217,11 @@ public final class IdDigest {
     }
 
     private Shape shapeOf(Class<?> type) {
-        Shape known = shapes.get(type);
-        return known != null ? known : shapes.computeIfAbsent(type, this::newShape);
+        if (type != lastType) {
+            lastShape = shapes.computeIfAbsent(type, this::newShape);
+            lastType = type;
+        }
+        return lastShape;
     }
 
     private Shape newShape(Class<?> type) {

@@ -27,9 +27,12 @@ final class ForwardedIds {
     private static final int TABLE_BYTES = PendingIds.FIRST_BYTES;
 
     private final RawWindowStore windows;
-    private final RawStore entries;
+
     private final long periodMs;
     private final long windowMs;
+
+    /** Is twice the limit of the store. A waiting id needs half the heap of an entry, and causes only one of the two records for which a commit has room. */
+    private final long maxPendingBytes;
 
     /** Entries up to this time may have been written with another period. Negative if there are none. */
     private long otherPeriodUntilMs;
@@ -51,9 +54,10 @@ final class ForwardedIds {
 
     ForwardedIds(RawStore store, long periodMs) {
         this.windows = new RawWindowStore(store);
-        this.entries = store;
+
         this.periodMs = periodMs;
         this.windowMs = Math.max(1, periodMs);
+        this.maxPendingBytes = 2 * Math.min(store.maxUncommittedBytes(), Long.MAX_VALUE / 2);
         // The entries expire by the time of their operator only.
         windows.useWatermarks();
     }
@@ -135,7 +139,7 @@ final class ForwardedIds {
         unwrittenBytes -= ids.unwrittenBytes();
         ids.put(id, hash, value);
         unwrittenBytes += ids.unwrittenBytes();
-        if (unwrittenBytes > entries.maxUncommittedBytes()) {
+        if (unwrittenBytes > maxPendingBytes) {
             // The store is then full, which causes a commit.
             writePending();
         }
@@ -157,7 +161,7 @@ final class ForwardedIds {
             heapBytes += ids.heapBytes();
             writtenUntilMs = Math.max(writtenUntilMs, ids.endMs());
         }
-        if (heapBytes > entries.maxUncommittedBytes()) {
+        if (heapBytes > maxPendingBytes) {
             tables.clear();
         }
         unwrittenBytes = (long) tables.size() * TABLE_BYTES;
