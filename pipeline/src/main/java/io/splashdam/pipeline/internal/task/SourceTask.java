@@ -397,6 +397,8 @@ public final class SourceTask extends ConnectorTask implements RunOutput {
         if (output.refusal(row.reuse(clock.millis(), List.of(), null)) != null) {
             return false;
         }
+        // Otherwise a later single record would get an earlier time than these.
+        run = null;
         int partitions = output.partitionCount();
         boolean isBounded = !supervisor().isService() && !hasCopiedExistingInput;
         long headerBytes = 0;
