@@ -23,6 +23,9 @@ import java.util.function.BooleanSupplier;
  * <p>A record does not count if the topic already had a newer one two minutes ago. Otherwise a producer with a wrong clock would
  * keep all windows open.
  *
+ * <p>An operator with timers passes a record as soon as time has reached it. Before timers, the oldest record therefore holds the time before
+ * its own, and a series of records that do not count holds time at its beginning. The first record of a late batch thus waits for the others.
+ *
  * <p>Pure. Owned by the stream thread, whose partitions of the topic share one instance. Otherwise a lagging producer would hold
  * time only in the partitions that it has written last.
  */
@@ -53,6 +56,11 @@ public final class Arrivals {
 
     /** Records up to this timestamp hold nothing. */
     private long passedMs = NONE;
+
+    /** The {@link #elapsedMs} of the first and the last record of a series that is not after {@link #passedMs}. */
+    private long firstOldAtMs;
+
+    private long lastOldAtMs = -InputWait.UNLIMITED / 2;
 
     private long heldMs = NOTHING;
     private boolean hasEnded;
@@ -87,8 +95,9 @@ public final class Arrivals {
         hasEnded = false;
         // A record holds the time that the topic had before it, if that is older. Otherwise the first record would not
         // wait.
-        long holdMs = Math.min(timestampMs, newestMs);
-        if (isArrival && holdMs < oldestOfStepMs && timestampMs > passedMs) {
+        long holdMs = Math.min(wait.hasTimers() && timestampMs < heldMs ? timestampMs - 1 : timestampMs, newestMs);
+        boolean counts = isArrival && (timestampMs > passedMs || (wait.hasTimers() && beginsOldSeries()));
+        if (counts && holdMs < oldestOfStepMs) {
             oldestOfStepMs = holdMs;
             hasChanged |= holdMs < heldMs;
         }
@@ -99,6 +108,15 @@ public final class Arrivals {
         if (hasChanged) {
             update();
         }
+    }
+
+    /** Notes an old record, and returns true during the first wait of its series. A series ends after two waits, so time passes in between. */
+    private boolean beginsOldSeries() {
+        if ((elapsedMs() - lastOldAtMs) / 2 >= wait.waitMs()) {
+            firstOldAtMs = elapsedMs();
+        }
+        lastOldAtMs = elapsedMs();
+        return lastOldAtMs - firstOldAtMs < wait.waitMs();
     }
 
     /** Says since when the next record of a partition has been queued. The records behind it are unknown, so the wait passes only up to then. */

@@ -108,6 +108,11 @@ public final class EventClock {
         return heldBeforeMs != HeldTimes.NOTHING;
     }
 
+    /** Returns true if a record that is older than a timestamp may be held before the node. */
+    public boolean awaitsOlderThan(long timestampMs) {
+        return heldBeforeMs < timestampMs;
+    }
+
     /** Returns true if the input has reached a time, but holds keep the node from following it. */
     public boolean postpones(long wantedMs) {
         long ofInputMs = usesWatermarks ? watermarkMs : postponedMs;

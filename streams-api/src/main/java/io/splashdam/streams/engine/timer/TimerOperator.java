@@ -159,7 +159,7 @@ public final class TimerOperator implements Operator {
             timerClock.onRecord(timestampMs, progress.wallClockMs());
         }
         streamTimeMs = clock.after(streamTimeMs, timestampMs);
-        if (timestampMs < dueMs()) {
+        if (timestampMs < dueMs() || (timestampMs == dueMs() && clock.awaitsOlderThan(timestampMs))) {
             timerClock.onOlderRecord();
         }
     }

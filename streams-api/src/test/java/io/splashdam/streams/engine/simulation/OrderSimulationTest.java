@@ -218,7 +218,11 @@ class OrderSimulationTest {
                 420_000_216,
                 420_002_906,
                 440_000_076,
-                440_000_410
+                440_000_410,
+                470_000_364,
+                470_000_584,
+                470_000_675,
+                470_001_444
             })
     void seedThatHasFailedInTheSoak(long seed) {
         run(seed, 1);

@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.simulation;
 
 import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.engine.plan.order.InputWait;
 import io.splashdam.streams.engine.task.MisplacedKey;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -293,7 +294,7 @@ final class Simulation {
         int quietSteps = 0;
         // A slow reader can need many steps to reach the end of a partition, and commits nothing meanwhile.
         int stalledSteps = 0;
-        for (int steps = 0; stalledSteps < STALLED_STEPS; steps++) {
+        for (int steps = 0; !isOver(stalledSteps, expected); steps++) {
             if (steps == MAX_STEPS) {
                 throw new AssertionError(
                         "Expected the commits to end, but they go on; lagging: " + laggingPartitions());
@@ -318,6 +319,15 @@ final class Simulation {
                     "Expected all input to be processed, but the run has stalled in " + laggingPartitions());
         }
         results().expectEqualTo(expected);
+    }
+
+    /** The wall clock fires a timer after two waits. With a long wait, a slow instance needs more steps for these, and commits nothing meanwhile. */
+    private boolean isOver(int stalledSteps, Results expected) {
+        if (stalledSteps == STALLED_STEPS) {
+            return pipeline.inputWaitMs().get() <= InputWait.SHORT_MS
+                    || results().equals(expected);
+        }
+        return stalledSteps == 3 * STALLED_STEPS;
     }
 
     private void step() {

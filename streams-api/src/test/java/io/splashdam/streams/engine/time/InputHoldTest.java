@@ -21,8 +21,10 @@ class InputHoldTest {
     /** The wait ends at most one step and one poll later. */
     private static final long AFTER_WAIT_MS = 2_400;
 
+    private static final InputWait BEFORE_TIMERS = new InputWait(2_000, 1_000, true, true, false, false, false, true);
+
     private long nowMs = START_MS;
-    private InputWait wait = new InputWait(2_000, 1_000, true, true, false, false, false);
+    private InputWait wait = new InputWait(2_000, 1_000, true, true, false, false, false, false);
     private Arrivals arrivals;
     private InputHold hold;
     private long offset;
@@ -145,6 +147,51 @@ class InputHoldTest {
     }
 
     @Test
+    void firstRecordOfAnOlderBatchWaitsForTheOthersBeforeTimers() {
+        wait = BEFORE_TIMERS;
+        start(CommitMetadata.NONE, YESTERDAY_MS + 60_000);
+        process(YESTERDAY_MS + 60_000);
+
+        process(YESTERDAY_MS);
+
+        assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS - 1);
+    }
+
+    @Test
+    void recordsWithTheSameTimestampWaitOnlyOnceBeforeTimers() {
+        wait = BEFORE_TIMERS;
+        start(CommitMetadata.NONE, YESTERDAY_MS);
+        process(YESTERDAY_MS);
+
+        process(YESTERDAY_MS);
+        assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS - 1);
+        run(AFTER_WAIT_MS, any -> process(YESTERDAY_MS));
+
+        run(10_000, any -> {
+            process(YESTERDAY_MS);
+            assertThat(hold.heldMs()).isEqualTo(YESTERDAY_MS);
+        });
+    }
+
+    @Test
+    void oldRecordsAfterARestartHoldTimersOnlyAtTheBeginningOfTheirSeries() {
+        wait = BEFORE_TIMERS;
+        start(CommitMetadata.NONE, YESTERDAY_MS);
+        process(YESTERDAY_MS);
+        start(commit());
+
+        process(1_000);
+        assertThat(hold.heldMs()).isEqualTo(999);
+        run(2 * AFTER_WAIT_MS, any -> process(1_000));
+
+        for (long pauseMs = 100; pauseMs < 3_900; pauseMs += 300) {
+            run(pauseMs, any -> {});
+            process(1_000);
+            assertThat(hold.heldMs()).isEqualTo(NOTHING);
+        }
+    }
+
+    @Test
     void oldRecordAfterARestartHoldsNothing() {
         start(CommitMetadata.NONE);
         run(5_000, this::process);
@@ -207,7 +254,7 @@ class InputHoldTest {
 
     @Test
     void partitionBeforeAnInsertedExchangeHoldsItsNewestTimeForTwoMinutes() {
-        wait = new InputWait(2_000, 1_000, true, true, false, true, false);
+        wait = new InputWait(2_000, 1_000, true, true, false, true, false, false);
         start(CommitMetadata.NONE);
         process(YESTERDAY_MS);
 
@@ -219,7 +266,7 @@ class InputHoldTest {
 
     @Test
     void emptyPartitionBeforeAnInsertedExchangeKeepsItsHoldForWhatArrivesDuringARestart() {
-        wait = new InputWait(2_000, 1_000, true, true, false, true, false);
+        wait = new InputWait(2_000, 1_000, true, true, false, true, false, false);
         start(CommitMetadata.NONE);
 
         start(commit(), YESTERDAY_MS);
@@ -264,7 +311,7 @@ class InputHoldTest {
 
     @Test
     void sortedBacklogHoldsNothingIfTheHoldHasEndedBeforeTheRestart() {
-        wait = new InputWait(2_000, 1_000, true, true, false, true, false);
+        wait = new InputWait(2_000, 1_000, true, true, false, true, false, false);
         start(CommitMetadata.NONE);
         start(commit());
         run(AFTER_WAIT_MS, any -> {});

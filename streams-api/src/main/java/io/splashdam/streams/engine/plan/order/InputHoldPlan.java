@@ -205,6 +205,7 @@ public final class InputHoldPlan {
                         && beforeWindows.contains(node)
                         && !beforeTimers.contains(node),
                 vertex.application().topology().isReadAsTable(vertex.subTopology(), source)
-                        && !observers.isBeforeWindows(vertex, source.name()));
+                        && !observers.isBeforeWindows(vertex, source.name()),
+                beforeTimers.contains(node));
     }
 }

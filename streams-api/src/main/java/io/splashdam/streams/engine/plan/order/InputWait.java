@@ -10,6 +10,7 @@ package io.splashdam.streams.engine.plan.order;
  * @param awaitsWriters true if the writers are tasks of the pipeline, but their records get their timestamps only here
  * @param isExchanged true if an inserted exchange merges the partitions before windows
  * @param readsRowsEarly true for a versioned table. A row that precedes an older row in the log takes the place of that row in the order
+ * @param hasTimers true if the records reach timers without passing windows
  */
 public record InputWait(
         long waitMs,
@@ -18,7 +19,8 @@ public record InputWait(
         boolean hasProducers,
         boolean awaitsWriters,
         boolean isExchanged,
-        boolean readsRowsEarly) {
+        boolean readsRowsEarly,
+        boolean hasTimers) {
     /** The value of {@code late.records.wait.ms} with which the planner chooses the wait. */
     public static final long AUTOMATIC = -1;
 
