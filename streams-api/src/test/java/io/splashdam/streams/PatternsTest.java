@@ -83,7 +83,17 @@ class PatternsTest {
         start(GUESSED);
         pipe("f1 f5 p3 f2 f0");
 
-        assertThat(results()).containsExactly("{failed=[f0, f1, f2], passed=[p3]} at 0");
+        assertThat(results()).containsExactly("{failed=[f0, f1, f2], passed=[p3]} at 3");
+    }
+
+    @Test
+    void aPatternWithoutAbsencesLeavesNoStateEvenIfLateRecordsHaveNoLimit() {
+        settings.put("windows.open.ms", Long.MAX_VALUE);
+        start(GUESSED);
+        pipe("x0 f1 f2 f3 p4");
+
+        assertThat(results()).hasSize(1);
+        assertThatNothingIsStored();
     }
 
     @Test

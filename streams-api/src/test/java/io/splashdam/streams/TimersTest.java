@@ -291,6 +291,27 @@ class TimersTest {
     }
 
     @Test
+    void moreTimersThanTheQueueKeepsOnTheHeapAreMovedAndFireInOrder() {
+        int keys = 17_000;
+        settings.put("statestore.cache.max.bytes", "100000");
+        start(builder.stream("beats", Consumed.with(TEXT, TEXT)).groupByKey().silentFor(ofMinutes(10)));
+        var beats = driver.createInputTopic("beats", TEXT.serializer(), TEXT.serializer());
+        List<String> order = IntStream.concat(
+                        IntStream.range(0, keys), IntStream.iterate(0, key -> key < keys, key -> key + 20))
+                .mapToObj(String::valueOf)
+                .toList();
+        for (int beat = 0; beat < order.size(); beat++) {
+            beats.pipeInput(order.get(beat), "alive", at(0).plusMillis(beat));
+        }
+        driver.advanceWallClockTime(ofMinutes(11));
+
+        var silent = driver.createOutputTopic("out", TEXT.deserializer(), TEXT.deserializer())
+                .readRecordsToList();
+        assertThat(silent.stream().map(each -> each.key()).toList())
+                .isEqualTo(order.reversed().stream().distinct().toList().reversed());
+    }
+
+    @Test
     void recordsCanBeAnsweredAtOnceWhileTheirTimersWait() {
         start(input("payments")
                 .process(

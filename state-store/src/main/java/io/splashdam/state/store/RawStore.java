@@ -323,7 +323,7 @@ public final class RawStore {
 
     /** Returns how many entries may be read ahead at a time. More could exceed the limit of the entries on the heap. */
     public int readAheadLimit() {
-        return cache.valuesIn(limit.uncommittedBytes());
+        return isCacheComplete() ? Integer.MAX_VALUE : cache.valuesIn(limit.uncommittedBytes());
     }
 
     /** Loads the values of all slots that are not on the heap yet, with few lookups in the backend. */

@@ -12,6 +12,7 @@ import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
 import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.simulation.PatternModel;
+import io.splashdam.streams.errors.LogAndContinueProcessingExceptionHandler;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Timed;
@@ -26,6 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.AfterEach;
@@ -40,6 +45,7 @@ class PatternsIT {
     private static final long START_MS = Instant.parse("2026-03-01T00:00:00Z").toEpochMilli();
     private static final int CARDS = 12;
     private static final int MINUTES_OF_BATCH = 50;
+    private static final AtomicLong CONDITION_CALLS = new AtomicLong();
 
     private final Splashdam splashdam;
     private final Map<String, List<PatternModel.Timed>> written = new TreeMap<>();
@@ -73,6 +79,62 @@ class PatternsIT {
                 .filter(result -> !result.value().startsWith(PatternModel.INCOMPLETE))
                 .forEach(result -> expected.add(card + " " + result.value() + " " + result.timeMs())));
         assertThat(alerts()).hasSizeGreaterThan(CARDS).containsExactlyInAnyOrderElementsOf(expected);
+    }
+
+    /** The first run reads the even milliseconds, and the second one the odd ones. A condition fails for one of these. */
+    @Test
+    void aLateBatchOfAHotKeyIsMatchedTogether() throws Exception {
+        int count = 4_000;
+        Pattern<String> pattern = Pattern.<String>begin("failed", PatternsIT::countAndTestFailure)
+                .atLeast(3)
+                .followedBy("passed", attempt -> attempt.startsWith("passed"))
+                .within(Duration.ofHours(1));
+        IntFunction<String> attempt = ms -> ms == 1_001 ? "broken" : (ms % 1_500 == 1_499 ? "passed " : "failed ") + ms;
+        writeHot(IntStream.range(0, count).filter(ms -> ms % 2 == 0), attempt);
+        run(pattern, new RunOptions());
+        writeHot(IntStream.range(0, count).filter(ms -> ms % 2 == 1), attempt);
+        CONDITION_CALLS.set(0);
+
+        try (Pipeline pipeline = definition(pattern)
+                .set("late.records.max.percent", 100)
+                .set("processing.exception.handler", LogAndContinueProcessingExceptionHandler.class.getName())
+                .build(Embedded.on(splashdam))) {
+            var _ = pipeline.run(new RunOptions());
+            assertThat(pipeline.app("watch").droppedRecords())
+                    .filteredOn(drops -> drops.cause() == DroppedRecords.Cause.LATE_FOR_RESULT)
+                    .singleElement()
+                    .extracting(DroppedRecords::count)
+                    .isEqualTo(count / 2L - 2);
+        }
+
+        assertThat(alerts())
+                .containsExactly(Stream.of(1_499, 2_999)
+                        .map(endMs -> "hot {failed=%s, passed=[passed %d]} %d"
+                                .formatted(
+                                        IntStream.range(endMs - 1_499, endMs)
+                                                .filter(ms -> ms != 1_001)
+                                                .mapToObj(attempt)
+                                                .toList(),
+                                        endMs,
+                                        START_MS + endMs))
+                        .toArray(String[]::new));
+        assertThat(CONDITION_CALLS).hasValueLessThan(40L * count);
+    }
+
+    private static boolean countAndTestFailure(String attempt) {
+        CONDITION_CALLS.incrementAndGet();
+        if (attempt.equals("broken")) {
+            throw new IllegalArgumentException("Expected an attempt, but found a broken record");
+        }
+        return attempt.startsWith("failed");
+    }
+
+    private void writeHot(IntStream timesMs, IntFunction<String> attempt) {
+        try (var writer = TopicWriter.of(splashdam, "attempts", TEXT, TEXT)) {
+            timesMs.forEach(ms -> {
+                var _ = writer.write("hot", attempt.apply(ms), START_MS + ms);
+            });
+        }
     }
 
     @Test

@@ -26,7 +26,6 @@ public final class Automaton {
     /** True if a condition sees earlier events. Branches then track their events, and no two of them have the same future. */
     final boolean seesMatch;
 
-    /** True if an event between those of a match, or after them, can refute it. */
     private final boolean needsAbsence;
 
     private final List<PatternStep<Object>> steps;
@@ -67,15 +66,28 @@ public final class Automaton {
         return bit(step) | (steps.get(step).isOptional() ? stepsFrom(step + 1) : 0);
     }
 
+    /** Returns true if an event between those of a match, or after them, can refute it. */
+    public boolean needsAbsence() {
+        return needsAbsence;
+    }
+
     /** Returns the branches of the attempt that an event begins. */
     List<Branch> begin(Event event, boolean tracksEvents) {
+        Branch empty = new Branch(-1, 0, successors[0], false, tracksEvents ? noEvents : null);
+        if (!seesMatch && !fitsAny(empty.awaited() & ~bit(end), event, empty)) {
+            return List.of();
+        }
         List<Branch> next = new ArrayList<>(2);
-        var _ = offer(new Branch(-1, 0, successors[0], false, tracksEvents ? noEvents : null), event, next);
+        var _ = offer(empty, event, next);
         return isComplete(next) ? List.of(next.getLast()) : changedBy(event, next);
     }
 
     /** Returns the branches after an event. This is the same list if the event is irrelevant. */
     List<Branch> advance(List<Branch> branches, Event event) {
+        // The event remembers the results of such conditions, so none is called twice.
+        if (!seesMatch && ignore(branches, event)) {
+            return branches;
+        }
         List<Branch> next = new ArrayList<>(2);
         boolean isRelevant = false;
         for (Branch branch : branches) {
@@ -92,6 +104,18 @@ public final class Automaton {
             }
         }
         return isRelevant ? changedBy(event, next) : branches;
+    }
+
+    private boolean ignore(List<Branch> branches, Event event) {
+        for (int i = 0; i < branches.size(); i++) {
+            Branch branch = branches.get(i);
+            long awaited = branch.awaited();
+            if (fitsAny(awaited & ~bit(end), event, branch)
+                    || (needsAbsence && withoutRefuted(branch, awaited, event) != awaited)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The forgotten events were irrelevant to an attempt only as it was before a late event changed it. */

@@ -4,7 +4,9 @@ import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.time.TaskClock;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.OperatorTimes;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -29,6 +31,7 @@ public final class TaskProgress {
     private final OperatorTimes operatorTimes = new OperatorTimes();
 
     private final Map<String, Long> nodeTimesMs = new HashMap<>();
+    private final List<Runnable> beforeChangelogs = new ArrayList<>();
     private boolean hasCommitMetadata;
     private boolean keepsTimesForReceiver;
     private long streamTimeMs = NONE;
@@ -173,6 +176,16 @@ public final class TaskProgress {
      */
     public long droppedCount() {
         return droppedCount;
+    }
+
+    /** Adds an action that completes a store for each commit. Unlike after {@link Operator#flush}, no operator is called between it and the commit. */
+    public void beforeChangelogs(Runnable action) {
+        beforeChangelogs.add(action);
+    }
+
+    /** Called before the changelogs of a commit are written. */
+    public void completeStores() {
+        beforeChangelogs.forEach(Runnable::run);
     }
 
     /** Requests that the thread commits soon. */

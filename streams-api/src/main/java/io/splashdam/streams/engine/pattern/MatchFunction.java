@@ -5,7 +5,6 @@ import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.matcher.Automaton;
 import io.splashdam.streams.engine.matcher.Event;
 import io.splashdam.streams.engine.matcher.Finding;
-import io.splashdam.streams.engine.matcher.KeyMatcher;
 import io.splashdam.streams.engine.matcher.Move;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -18,6 +17,7 @@ import io.splashdam.streams.engine.timer.TimerOperator;
 import io.splashdam.streams.engine.topology.KeyLayout;
 import io.splashdam.streams.pattern.Pattern;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -45,12 +45,16 @@ public final class MatchFunction implements KeyFunction {
             Pattern<Object> pattern, boolean reportsIncomplete, OperatorContext context, TimerOperator.Config config) {
         this.pattern = pattern;
         RawStore blocks = context.store(blockStore(config));
+        Automaton automaton = new Automaton(pattern);
         this.forgotten = new ForgottenEvents(
-                new ForgottenTime(context.progress(), config), blocks, MissingFollowers.areKeptForever(context));
+                new ForgottenTime(context.progress(), config),
+                blocks,
+                reportsIncomplete || automaton.needsAbsence(),
+                MissingFollowers.areKeptForever(context));
         RawStore states = context.store(config.stateStore());
         var stores = new EventLog.Stores(states, blocks, forgotten, new ByteSink(256));
         this.values = new EventValues(context.storeValueCodec(config.queueStore()), stores.buffer());
-        this.replays = new Replays(new Automaton(pattern), reportsIncomplete, values);
+        this.replays = new Replays(automaton, reportsIncomplete, values);
         this.loader = new KeyLoader(context, context.storeKeyCodec(config.stateStore()), stores, replays);
         this.cache = new OpenKeys(states.limitOfDerivedCache());
     }
@@ -62,10 +66,10 @@ public final class MatchFunction implements KeyFunction {
     @Override
     public void onRecord(Field value, boolean isLate, KeyCall call) {
         OpenKey key = open(call);
-        long timeMs = call.eventTime().toEpochMilli();
+        long timeMs = call.timeMs();
         boolean isKept = true;
         if (key.log.size() > 0 && timeMs < key.log.lastMs()) {
-            insert(values.toKeep(value, timeMs, precedesGap(key, timeMs)), key, call);
+            insert(value, key, call);
         } else {
             isKept = append(value, timeMs, key, call);
         }
@@ -102,38 +106,50 @@ public final class MatchFunction implements KeyFunction {
         return true;
     }
 
-    /** Puts a late event at its place among the kept ones, and matches all of them again. No reported match is repeated. */
-    private void insert(KeptEvent late, OpenKey key, KeyCall call) {
-        long first = key.log.first();
-        List<KeptEvent> events = key.log.read();
-        int index = (int) events.stream()
-                .filter(each -> each.timestampMs() <= late.timestampMs())
-                .count();
-        int unchanged = index;
-        for (long number : key.matcher.reportedBeginnings()) {
-            int at = (int) (number - first);
-            KeptEvent reported = events.get(at);
-            events.set(at, new KeptEvent(false, reported.precedesGap(), reported.timestampMs(), reported.value()));
-            unchanged = Math.min(unchanged, at);
-        }
-        events.add(index, late);
-        long incompleteUpTo = key.matcher.incompleteUpTo();
-        KeyMatcher matcher =
-                replays.of(events, first, incompleteUpTo + (incompleteUpTo >= first + index ? 1 : 0), findingsTo(call));
-        matcher.report(late.timestampMs() - 1, findingsTo(call));
-        boolean endsOldest =
-                matcher.firstNeeded() == KeyMatcher.NONE || matcher.firstNeeded() > first + (index == 0 ? 1 : 0);
-        if (!endsOldest && Math.max(events.size(), matcher.heldEvents()) > pattern.limit()) {
-            throw limitExceeded();
-        }
-        key.matcher = matcher;
-        key.log.replace(events, unchanged);
+    /** A late record costs as much as its key has events. As many further entries of the queue are therefore searched for late records of the key. */
+    private void insert(Field value, OpenKey key, KeyCall call) {
+        int maxEntries = (int) Math.clamp(pattern.limit() - key.log.size() - 1, 0, key.log.size());
+        call.takeQueued(maxEntries, key.log.lastMs(), queued -> {
+            List<KeptEvent> late = new ArrayList<>();
+            late.add(toKeep(value, call.timeMs(), key));
+            queued.forEach(row -> late.add(toKeep(row.value(), row.timestampMs(), key)));
+            return insertFirstOf(late, key, call) - 1;
+        });
     }
 
-    /** The events of an overlapping or incomplete match may belong to other matches too, so its readers get copies. */
+    private KeptEvent toKeep(Field value, long timeMs, OpenKey key) {
+        return values.toKeep(value, timeMs, precedesGap(key, timeMs));
+    }
+
+    /** Returns how many events it has inserted. An event that fails or exceeds the limit stays in the queue, and so fails in a call of its own. */
+    private int insertFirstOf(List<KeptEvent> late, OpenKey key, KeyCall call) {
+        for (int count = late.size(); ; count /= 2) {
+            LateEvents merged;
+            try {
+                merged = LateEvents.insert(late.subList(0, count), key, replays);
+                if (merged.heldEvents() > pattern.limit() && !(count == 1 && merged.endsOldest())) {
+                    throw limitExceeded();
+                }
+            } catch (RuntimeException e) {
+                if (count == 1) {
+                    throw e;
+                }
+                continue;
+            }
+            merged.findings().forEach(findingsTo(call));
+            merged.applyTo(key);
+            return count;
+        }
+    }
+
+    /**
+     * The events of an overlapping or incomplete match may belong to other matches too, so its readers get copies. A late record can complete a
+     * match with newer events, which then has the time of the last of them.
+     */
     private Consumer<Finding> findingsTo(KeyCall call) {
         return finding -> call.emit(
-                pattern.isOverlapping() || !finding.isComplete() ? finding.withValues(values::detach) : finding);
+                pattern.isOverlapping() || !finding.isComplete() ? finding.withValues(values::detach) : finding,
+                Math.max(call.timeMs(), finding.match().end().toEpochMilli()));
     }
 
     private IllegalStateException limitExceeded() {
@@ -173,6 +189,11 @@ public final class MatchFunction implements KeyFunction {
             call.cancelTimer(DEADLINE);
             call.setTimer(CLEANUP, Instant.ofEpochMilli(key.matcher.lastDeadlineMs()));
         }
+    }
+
+    @Override
+    public boolean readsStoresForEachRecord() {
+        return false;
     }
 
     @Override

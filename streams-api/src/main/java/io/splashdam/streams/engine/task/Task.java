@@ -397,6 +397,7 @@ public final class Task implements TimedTask, AutoCloseable {
 
     /** Appends all changes since the last commit to the changelogs. Returns the result of {@link ChangelogWriter#write}. */
     public int writeChangelogs() {
+        taskProgress.completeStores();
         long latestMs = lastPunctuationMs;
         for (TaskInput source : inputs) {
             latestMs = Math.max(latestMs, source.partitionTimeMs());

@@ -3,11 +3,14 @@ package io.splashdam.streams.engine.timer;
 import io.splashdam.state.StateCursor;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.timer.KeyTimers.Clock;
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.NavigableSet;
+import java.util.List;
 import java.util.Objects;
-import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,21 +27,33 @@ import org.jspecify.annotations.Nullable;
  */
 final class DueQueue {
     static final long NEVER = Long.MAX_VALUE;
-    static final long OF_TIMER = -1;
     static final long FIRST_OF_FURTHER = Long.MIN_VALUE;
     static final int KEY_AT = 1 + 2 * Long.BYTES;
 
+    private static final long OF_TIMER = -1;
     private static final int PAGE_ENTRIES = 4_096;
     private static final int MAX_LOADED_ENTRIES = 4 * PAGE_ENTRIES;
+    private static final int MAX_UNSTORED_ENTRIES = PAGE_ENTRIES;
+    private static final byte[] NO_VALUE = {};
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final RawStore store;
     private final byte prefix;
     private final byte[] end;
 
     /** All entries before {@link #unloaded}. */
-    private final NavigableSet<byte[]> loaded = new TreeSet<>(Arrays::compareUnsigned);
+    private final SortedEntries loaded = new SortedEntries();
 
-    private byte[] unloaded;
+    /** The loaded entries of timers that the store does not have yet. A timer that moves or fires before the next commit never reaches it. */
+    private final SortedEntries unstored = new SortedEntries();
+
+    /** The entries of timers that have left {@link #loaded}, but not yet the store. */
+    private final List<byte[]> undeleted = new ArrayList<>();
+
+    private final ExpectedEntries expected = new ExpectedEntries();
+
+    /** Null if all entries are loaded. */
+    private byte @Nullable [] unloaded;
 
     // The ordinal is part of the format.
     @SuppressWarnings("EnumOrdinal")
@@ -50,16 +65,16 @@ final class DueQueue {
     }
 
     byte[] entry(long timeMs, long number, byte[] key) {
-        return ByteBuffer.allocate(KEY_AT + key.length)
-                .put(prefix)
-                .putLong(timeMs)
-                .putLong(number)
-                .put(key)
-                .array();
+        byte[] entry = new byte[KEY_AT + key.length];
+        entry[0] = prefix;
+        LONG.set(entry, 1, timeMs);
+        LONG.set(entry, 1 + Long.BYTES, number);
+        System.arraycopy(key, 0, entry, KEY_AT, key.length);
+        return entry;
     }
 
     static long timeMs(byte[] entry) {
-        return ByteBuffer.wrap(entry).getLong(1);
+        return (long) LONG.get(entry, 1);
     }
 
     static boolean isTimer(byte[] entry) {
@@ -71,25 +86,94 @@ final class DueQueue {
     }
 
     private static long number(byte[] entry) {
-        return ByteBuffer.wrap(entry).getLong(1 + Long.BYTES);
+        return (long) LONG.get(entry, 1 + Long.BYTES);
     }
 
-    @SuppressWarnings("EnumOrdinal")
     static Clock clock(byte[] entry) {
-        return Clock.values()[entry[0]];
+        return Clock.of(entry[0]);
     }
 
     static byte[] key(byte[] entry) {
         return Arrays.copyOfRange(entry, KEY_AT, entry.length);
     }
 
+    static boolean hasKey(byte[] entry, byte[] key) {
+        return Arrays.equals(entry, KEY_AT, entry.length, key, 0, key.length);
+    }
+
     void put(byte[] entry, byte[] value) {
         store.put(entry, value);
-        if (Arrays.compareUnsigned(entry, unloaded) < 0) {
+        if (isLoaded(entry)) {
             loaded.add(entry);
+            limitLoaded();
         }
-        while (loaded.size() > MAX_LOADED_ENTRIES && !store.isCacheComplete()) {
-            unloaded = Objects.requireNonNull(loaded.pollLast());
+    }
+
+    /** Moves the entry for the first timer of a key. {@link #NEVER} stands for no timer. */
+    void moveTimer(byte[] key, long fromMs, long toMs) {
+        if (fromMs == toMs) {
+            return;
+        }
+        if (fromMs != NEVER) {
+            deleteTimer(entry(fromMs, OF_TIMER, key));
+        }
+        if (toMs != NEVER) {
+            addTimer(entry(toMs, OF_TIMER, key));
+        }
+        if (unstored.size() + undeleted.size() >= MAX_UNSTORED_ENTRIES) {
+            storeAll();
+        }
+    }
+
+    private void deleteTimer(byte[] entry) {
+        if (!loaded.remove(entry)) {
+            store.delete(entry);
+        } else if (!unstored.remove(entry)) {
+            undeleted.add(entry);
+        }
+    }
+
+    private void addTimer(byte[] entry) {
+        if (isLoaded(entry)) {
+            loaded.add(entry);
+            unstored.add(entry);
+            limitLoaded();
+        } else {
+            store.put(entry, NO_VALUE);
+        }
+    }
+
+    private void limitLoaded() {
+        if (loaded.size() > MAX_LOADED_ENTRIES && !store.isCacheComplete()) {
+            storeAll();
+            while (loaded.size() > MAX_LOADED_ENTRIES - PAGE_ENTRIES) {
+                unloaded = loaded.removeLast();
+            }
+        }
+    }
+
+    private boolean isLoaded(byte[] entry) {
+        return unloaded == null || Arrays.compareUnsigned(entry, unloaded) < 0;
+    }
+
+    /** Must be called before the changelog of the store is written. A timer may have returned to a deleted entry, so deletions come first. */
+    void storeAll() {
+        change(undeleted, store::delete);
+        undeleted.clear();
+        if (unstored.size() > 0) {
+            change(unstored.head(Integer.MAX_VALUE, NEVER), entry -> store.put(entry, NO_VALUE));
+            unstored.clear();
+        }
+    }
+
+    private void change(List<byte[]> entries, Consumer<byte[]> change) {
+        for (int from = 0; from < entries.size(); from += ExpectedEntries.MAX_COUNT) {
+            List<byte[]> next = entries.subList(from, Math.min(entries.size(), from + ExpectedEntries.MAX_COUNT));
+            // Otherwise the backend would be asked for values that are not needed.
+            if (store.isCacheComplete()) {
+                expected.readAhead(next, 0, store);
+            }
+            next.forEach(change);
         }
     }
 
@@ -97,19 +181,18 @@ final class DueQueue {
         return Objects.requireNonNull(store.get(entry));
     }
 
+    /** Deletes what {@link #put} has added. */
     void delete(byte[] entry) {
         store.delete(entry);
-        if (Arrays.compareUnsigned(entry, unloaded) < 0) {
-            loaded.remove(entry);
-        }
+        loaded.remove(entry);
     }
 
     /** Returns the first entry, or null if there is none. */
     byte @Nullable [] first() {
-        while (loaded.isEmpty() && !Arrays.equals(unloaded, end)) {
-            loadPage();
+        while (loaded.size() == 0 && unloaded != null) {
+            loadPage(unloaded);
         }
-        return loaded.isEmpty() ? null : loaded.first();
+        return loaded.first();
     }
 
     /** Returns the time of the first entry, or {@link #NEVER}. */
@@ -118,54 +201,44 @@ final class DueQueue {
         return first == null ? NEVER : timeMs(first);
     }
 
-    private void loadPage() {
-        byte[] endOfPage = Objects.requireNonNull(store.reader().endOfPage(unloaded, end, PAGE_ENTRIES));
-        try (StateCursor cursor = store.range(unloaded, endOfPage)) {
-            while (cursor.next()) {
-                if (loaded.size() == PAGE_ENTRIES) {
+    /** Returns at most so many of the first entries, as far as they are before a time. */
+    List<byte[]> head(int maxCount, long beforeMs) {
+        while (loaded.size() < maxCount && unloaded != null) {
+            loadPage(unloaded);
+        }
+        return loaded.head(maxCount, beforeMs);
+    }
+
+    private void loadPage(byte[] from) {
+        byte[] endOfPage = Objects.requireNonNull(store.reader().endOfPage(from, end, PAGE_ENTRIES));
+        try (StateCursor cursor = store.range(from, endOfPage)) {
+            for (int count = 0; cursor.next(); count++) {
+                if (count == PAGE_ENTRIES) {
                     unloaded = cursor.key();
                     return;
                 }
                 loaded.add(cursor.key());
             }
         }
-        unloaded = endOfPage;
+        unloaded = Arrays.equals(endOfPage, end) ? null : endOfPage;
+    }
+
+    /** Returns the last entry that passes a test, or null. */
+    byte @Nullable [] last(Predicate<byte[]> isCounted) {
+        if (unloaded != null) {
+            try (StateCursor cursor = store.reverseRange(unloaded, end)) {
+                while (cursor.next()) {
+                    if (isCounted.test(cursor.key())) {
+                        return cursor.key();
+                    }
+                }
+            }
+        }
+        return loaded.findLast(isCounted);
     }
 
     /** Returns the time of the last entry that passes a test, or -1 if there is none. */
     long lastMs(Predicate<byte[]> isCounted) {
-        if (!Arrays.equals(unloaded, end)) {
-            try (StateCursor cursor = store.reverseRange(unloaded, end)) {
-                while (cursor.next()) {
-                    if (isCounted.test(cursor.key())) {
-                        return timeMs(cursor.key());
-                    }
-                }
-            }
-        }
-        for (byte[] entry : loaded.descendingSet()) {
-            if (isCounted.test(entry)) {
-                return timeMs(entry);
-            }
-        }
-        return -1;
-    }
-
-    /** Passes the entries in their order to a visitor, as long as that returns true. The visitor must not change the queue. */
-    void visit(Predicate<byte[]> visitor) {
-        for (byte[] entry : loaded) {
-            if (!visitor.test(entry)) {
-                return;
-            }
-        }
-        if (!Arrays.equals(unloaded, end)) {
-            try (StateCursor cursor = store.range(unloaded, end)) {
-                while (cursor.next()) {
-                    if (!visitor.test(cursor.key())) {
-                        return;
-                    }
-                }
-            }
-        }
+        return last(isCounted) instanceof byte[] entry ? timeMs(entry) : -1;
     }
 }

@@ -1,15 +1,18 @@
 package io.splashdam.streams.engine.timer;
 
+import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.timer.KeyTimers.Clock;
 import io.splashdam.streams.engine.timer.KeyTimers.Timer;
 import io.splashdam.streams.engine.timer.KeyTimers.Waiting;
+import io.splashdam.streams.engine.timer.QueuedRecords.Queued;
 import io.splashdam.streams.kstream.KeyContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what one call of a {@link KeyFunction} does, so that a call that fails changes nothing. Owned by the task's thread. */
@@ -17,15 +20,18 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
     /** Keeps sums of times from overflowing. */
     private static final Instant LAST_TIME = Instant.ofEpochMilli(Long.MAX_VALUE / 4);
 
+    private static final int UNUSED = -1;
+
     private final KeyStores stores;
     private final byte[] keyBytes;
     private final Row row;
     private final long nowMs;
     private final boolean hasInputEnded;
-    private final List<Object> results = new ArrayList<>();
 
+    private @Nullable List<Row> results;
     private @Nullable TimerChanges timers;
-    private boolean usesState;
+    private List<Queued> taken = List.of();
+    private int stateSlot = UNUSED;
     private @Nullable Object state;
 
     /** @param row gives the results their key, timestamp and headers */
@@ -39,15 +45,35 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
 
     /** Stores the state and the timers, and then forwards the results. */
     void apply(Output output) {
-        if (usesState) {
-            stores.setState(keyBytes, state);
+        if (stateSlot != UNUSED) {
+            stores.setState(stateSlot, state);
         }
         if (timers != null) {
             timers.apply();
         }
-        for (Object result : results) {
-            output.forward(row.withValue(result));
+        for (int i = 0; i < taken.size(); i++) {
+            stores.byEventTime.delete(taken.get(i).entry());
         }
+        if (results != null) {
+            results.forEach(output::forward);
+        }
+    }
+
+    /**
+     * Offers the next records of this key, so that a function can process a batch of late records together.
+     *
+     * @param maxEntries limits the queued records and timers of all keys that are searched
+     * @param beforeMs must not be after the time of an earlier call, so that the records are due
+     * @param taker returns how many of the first records it has processed. The function is not called with these
+     */
+    public void takeQueued(int maxEntries, long beforeMs, ToIntFunction<List<Row>> taker) {
+        List<Queued> offered = stores.records.ofKey(keyBytes, maxEntries, beforeMs);
+        taken = offered.subList(
+                0, taker.applyAsInt(offered.stream().map(Queued::row).toList()));
+    }
+
+    List<Queued> taken() {
+        return taken;
     }
 
     /** A call that uses no timer does not read their store. */
@@ -80,21 +106,39 @@ public final class KeyCall implements KeyContext<Object, Object, Object> {
 
     @Override
     public @Nullable Object state() {
-        if (!usesState) {
-            setState(stores.state(keyBytes));
+        if (stateSlot == UNUSED) {
+            int slot = stores.stateSlot(keyBytes);
+            state = stores.state(slot);
+            stateSlot = slot;
         }
         return state;
     }
 
     @Override
     public void setState(@Nullable Object next) {
-        usesState = true;
+        if (stateSlot == UNUSED) {
+            stateSlot = stores.stateSlot(keyBytes);
+        }
         state = next;
     }
 
     @Override
     public void emit(Object result) {
-        results.add(Objects.requireNonNull(result, "result cannot be null"));
+        emit(result, row.timestampMs());
+    }
+
+    /** Emits a result with another time than that of the call. */
+    public void emit(Object result, long timestampMs) {
+        Field value = Field.of(Objects.requireNonNull(result, "result cannot be null"));
+        if (results == null) {
+            results = new ArrayList<>(2);
+        }
+        results.add(new Row(row.key(), value, null, timestampMs, row.headers(), row.origin(), row.isSuperseded()));
+    }
+
+    /** Returns the {@link #eventTime}. */
+    public long timeMs() {
+        return row.timestampMs();
     }
 
     @Override

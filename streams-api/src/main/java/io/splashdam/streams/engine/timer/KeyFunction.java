@@ -18,6 +18,11 @@ public interface KeyFunction {
         return true;
     }
 
+    /** Returns false if most records read neither the stored state nor the timers of their key. */
+    default boolean readsStoresForEachRecord() {
+        return true;
+    }
+
     /** Returns true if a timer is known to stand for a result. */
     default boolean hasResult(Timer timer) {
         return false;

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.timer;
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.timer.KeyTimers.Clock;
@@ -15,17 +16,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds the states and timers of the keys, and keeps the queues in step with the timers. Owned by the task's thread. */
 final class KeyStores {
-    private static final byte[] NO_VALUE = {};
-
     final Codec<?> keys;
     final DueQueue byEventTime;
     final DueQueue byWallClock;
     final FurtherTimers further;
+    final QueuedRecords records;
 
     private final RawStore states;
     private final RawStore timers;
     private final Codec<?> stateCodec;
     private final ByteSink buffer = new ByteSink(256);
+    private final ExpectedEntries expected = new ExpectedEntries();
 
     KeyStores(OperatorContext context, TimerOperator.Config config) {
         this.states = context.store(config.stateStore());
@@ -35,36 +36,38 @@ final class KeyStores {
         this.byEventTime = new DueQueue(context.store(config.queueStore()), Clock.EVENT_TIME);
         this.byWallClock = new DueQueue(context.store(config.queueStore()), Clock.WALL_CLOCK);
         this.further = new FurtherTimers(context.store(config.queueStore()), this::queue);
+        this.records =
+                new QueuedRecords(byEventTime, config.queueStore(), keys, context.storeValueCodec(config.queueStore()));
         for (String name : List.of(config.stateStore(), config.timerStore(), config.queueStore())) {
             context.store(name).keepCacheComplete();
         }
+        context.progress().beforeChangelogs(byEventTime::storeAll);
+        context.progress().beforeChangelogs(byWallClock::storeAll);
     }
 
     DueQueue queue(Clock clock) {
         return clock == Clock.EVENT_TIME ? byEventTime : byWallClock;
     }
 
-    @Nullable
-    Object state(byte[] key) {
-        return Field.of(read(states, key), stateCodec).get();
+    void readAhead(NextKeys next) {
+        next.load(states, keys);
+        next.load(timers, keys);
     }
 
-    void setState(byte[] key, @Nullable Object state) {
-        byte[] bytes = state == null ? null : Field.of(state).toArray(stateCodec, buffer);
-        int slot = load(states, key);
-        if (Arrays.equals(bytes, states.copyOfValue(slot))) {
-            return;
-        }
-        if (bytes == null) {
-            states.delete(slot);
-        } else {
-            states.put(slot, bytes, 0, bytes.length);
-        }
+    /** Loads the keys of the first entries that wait for event time, as far as they are before a time. */
+    void readAhead(long beforeMs) {
+        List<byte[]> entries = byEventTime.head(ExpectedEntries.MAX_COUNT, beforeMs);
+        expected.readAhead(entries, DueQueue.KEY_AT, states);
+        expected.readAhead(entries, DueQueue.KEY_AT, timers);
     }
 
-    /** Keeps the value in the cache of the store, because a call reads it again before it changes it. */
-    private static byte @Nullable [] read(RawStore store, byte[] key) {
-        return store.copyOfValue(load(store, key));
+    /** Returns a loaded slot, which is valid until the next commit. */
+    int stateSlot(byte[] key) {
+        return load(states, key);
+    }
+
+    int timersSlot(byte[] key) {
+        return load(timers, key);
     }
 
     private static int load(RawStore store, byte[] key) {
@@ -73,11 +76,41 @@ final class KeyStores {
         return slot;
     }
 
-    KeyTimers timers(byte[] key) {
-        return KeyTimers.of(read(timers, key));
+    @Nullable
+    Object state(int slot) {
+        return Field.of(states.copyOfValue(slot), stateCodec).get();
     }
 
-    /** Returns the timers that an entry of a queue stands for. Unlike {@link #timers}, it leaves the cache of the store as it is. */
+    void setState(int slot, @Nullable Object state) {
+        byte[] bytes = state == null ? null : Field.of(state).toArray(stateCodec, buffer);
+        int length = states.valueLength(slot);
+        int at = states.valueAt(slot);
+        if (bytes == null) {
+            if (length >= 0) {
+                states.delete(slot);
+            }
+        } else if (length != bytes.length || !Arrays.equals(bytes, 0, length, states.arena(), at, at + length)) {
+            states.put(slot, bytes, 0, bytes.length);
+        }
+    }
+
+    /** Returns timers in a new list, which the caller may change. */
+    KeyTimers timers(int slot) {
+        int length = timers.valueLength(slot);
+        return length < 0 ? KeyTimers.of(null) : KeyTimers.of(timers.arena(), timers.valueAt(slot), length);
+    }
+
+    void setTimers(int slot, KeyTimers next) {
+        if (!next.isEmpty()) {
+            buffer.clear();
+            next.write(buffer);
+            timers.put(slot, buffer.array(), 0, buffer.size());
+        } else if (timers.isPresent(slot)) {
+            timers.delete(slot);
+        }
+    }
+
+    /** Returns the timers that an entry of a queue stands for. Unlike {@link #timersSlot}, it leaves the cache of the store as it is. */
     List<Timer> timersOf(byte[] entry) {
         return DueQueue.isFurtherTimer(entry)
                 ? List.of(
@@ -88,7 +121,7 @@ final class KeyStores {
     /** Removes the timer that is next at the first entry of a queue. Of the timers of a key with the same time, that is the one set first. */
     Timer takeTimer(byte[] entry) {
         TimerChanges changes = new TimerChanges(this, DueQueue.key(entry));
-        Timer listed = changes.listed().first(DueQueue.clock(entry));
+        Timer listed = changes.first(DueQueue.clock(entry));
         Timer timer = listed != null && listed.time().toEpochMilli() == DueQueue.timeMs(entry)
                 ? listed
                 : timersOf(entry).stream()
@@ -117,28 +150,17 @@ final class KeyStores {
         return lastMs[0];
     }
 
-    void replaceTimers(byte[] key, KeyTimers before, KeyTimers after) {
-        if (after.equals(before)) {
-            return;
+    /** Returns the time of a queued record or of a counted event-time timer, or -1 if there is none. It reads all timers only if it must. */
+    long nextEndMs(Predicate<Timer> isCounted) {
+        if (!(byEventTime.last(_ -> true) instanceof byte[] last)) {
+            return -1;
         }
-        if (after.isEmpty()) {
-            timers.delete(key);
-        } else {
-            timers.put(key, after.toBytes());
-        }
-        move(key, byEventTime, before.first(Clock.EVENT_TIME), after.first(Clock.EVENT_TIME));
-        move(key, byWallClock, before.first(Clock.WALL_CLOCK), after.first(Clock.WALL_CLOCK));
-    }
-
-    private static void move(byte[] key, DueQueue queue, @Nullable Timer before, @Nullable Timer after) {
-        if (before != null && after != null && before.time().equals(after.time())) {
-            return;
-        }
-        if (before != null) {
-            queue.delete(queue.entry(before.time().toEpochMilli(), DueQueue.OF_TIMER, key));
-        }
-        if (after != null) {
-            queue.put(queue.entry(after.time().toEpochMilli(), DueQueue.OF_TIMER, key), NO_VALUE);
-        }
+        long lastMs = DueQueue.timeMs(last);
+        boolean counts = !DueQueue.isTimer(last)
+                || timersOf(last).stream()
+                        .anyMatch(timer -> timer.clock() == Clock.EVENT_TIME
+                                && timer.time().toEpochMilli() == lastMs
+                                && isCounted.test(timer));
+        return counts ? lastMs : lastEventTimeMs(isCounted);
     }
 }

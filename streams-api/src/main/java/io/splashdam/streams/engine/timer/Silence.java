@@ -31,4 +31,9 @@ public record Silence(long durationMs) implements KeyFunction {
     public boolean hasResult(Timer timer) {
         return true;
     }
+
+    @Override
+    public boolean mayRepeatTimers() {
+        return false;
+    }
 }

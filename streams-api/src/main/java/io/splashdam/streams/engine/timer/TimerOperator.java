@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.timer;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.metrics.DropCounts;
 import io.splashdam.streams.engine.operator.Field;
+import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.OperatorFailure;
@@ -12,8 +13,6 @@ import io.splashdam.streams.engine.operator.Punctuations;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.TaskProgress;
 import io.splashdam.streams.engine.operator.WaitingCount;
-import io.splashdam.streams.engine.operator.table.BufferedChange;
-import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.engine.time.TimerClock;
 import io.splashdam.streams.engine.timer.KeyTimers.Clock;
@@ -21,10 +20,8 @@ import io.splashdam.streams.engine.timer.KeyTimers.Timer;
 import io.splashdam.streams.engine.topology.KeyLayout;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import io.splashdam.streams.engine.watermark.OperatorTimes;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,14 +41,12 @@ public final class TimerOperator implements Operator {
     /** How often due wall-clock timers check whether the input has been read up to their time. */
     private static final long BACKLOG_CHECK_MS = 100;
 
-    /** The numbers of queued records begin at the wall-clock time with this shift, so that they follow those of earlier runs. */
-    private static final int NUMBER_BITS_PER_MS = 20;
+    private static final int CALLS_BEFORE_READ_AHEAD = 4;
 
     private final OperatorContext context;
     private final Config config;
     private final KeyFunction function;
     private final KeyStores stores;
-    private final Codec<?> values;
     private final Output output;
     private final TaskProgress progress;
     private final EventClock clock;
@@ -64,7 +59,8 @@ public final class TimerOperator implements Operator {
     /** A record before this time is late, because the function has got a later record or timer. */
     private long calledUpToMs = TaskProgress.NONE;
 
-    private long number;
+    /** True if the last record has entered the queue. */
+    private boolean wasQueued;
 
     /** True while due entries are being passed, or a postponed step is going to pass them. */
     private boolean isReleasing;
@@ -114,7 +110,6 @@ public final class TimerOperator implements Operator {
         this.config = config;
         this.function = function;
         this.stores = new KeyStores(context, config);
-        this.values = context.storeValueCodec(config.queueStore());
         this.output = context.output();
         this.progress = context.progress();
         this.clock = context.clock();
@@ -144,8 +139,10 @@ public final class TimerOperator implements Operator {
         release();
         byte[] key = in.key().toArray(stores.keys, buffer);
         boolean isDue = in.timestampMs() <= dueMs();
-        if (config.passesAtOnce() ? isDue && isReleasing : !isDue || isReleasing || timerClock.awaitsOlderRecords()) {
-            enqueue(key, in);
+        wasQueued =
+                config.passesAtOnce() ? isDue && isReleasing : !isDue || isReleasing || timerClock.awaitsOlderRecords();
+        if (wasQueued) {
+            stores.records.add(key, in, progress.wallClockMs());
         } else {
             callWithRecord(key, in);
             release();
@@ -164,24 +161,31 @@ public final class TimerOperator implements Operator {
         }
     }
 
-    private void enqueue(byte[] key, Row in) {
-        number = Math.max(number + 1, progress.wallClockMs() << NUMBER_BITS_PER_MS);
-        byte[] value = in.value().isNull() ? null : in.value().toArray(values, buffer);
-        var source = BufferedChange.Source.of(in.origin());
-        buffer.clear();
-        new BufferedChange(0, in.timestampMs(), source, in.headers(), null, null, value).write(buffer);
-        byte[] entry = stores.byEventTime.entry(in.timestampMs(), number, key);
-        stores.byEventTime.put(entry, Arrays.copyOf(buffer.array(), buffer.size()));
+    /** Queued records are read ahead when they are due. */
+    @Override
+    public void readAhead(NextKeys keys) {
+        if (!wasQueued && function.readsStoresForEachRecord()) {
+            stores.readAhead(keys);
+        }
     }
 
     private void callWithRecord(byte[] key, Row row) {
         long earlierCallMs = calledUpToMs;
         boolean isLate = row.timestampMs() < earlierCallMs;
-        call(key, row, call -> function.onRecord(row.value(), isLate, call));
+        KeyCall call = newCall(key, row);
+        function.onRecord(row.value(), isLate, call);
+        apply(call);
         if (!config.passesAtOnce()) {
             noteCall(row.timestampMs());
         }
-        if (isLate && function.suffersFromLate(row.value(), row.timestampMs())) {
+        if (isLate) {
+            reportLate(row, earlierCallMs);
+            call.taken().forEach(taken -> reportLate(taken.row(), earlierCallMs));
+        }
+    }
+
+    private void reportLate(Row row, long earlierCallMs) {
+        if (function.suffersFromLate(row.value(), row.timestampMs())) {
             context.drops()
                     .addAfterResult(
                             row,
@@ -191,9 +195,11 @@ public final class TimerOperator implements Operator {
         }
     }
 
-    private void call(byte[] key, Row row, Consumer<KeyCall> method) {
-        KeyCall call = new KeyCall(stores, key, row, progress.wallClockMs(), end != End.NONE);
-        method.accept(call);
+    private KeyCall newCall(byte[] key, Row row) {
+        return new KeyCall(stores, key, row, progress.wallClockMs(), end != End.NONE);
+    }
+
+    private void apply(KeyCall call) {
         call.apply(output);
         wakeUpAt(stores.byWallClock.firstMs());
     }
@@ -251,7 +257,9 @@ public final class TimerOperator implements Operator {
             long lastMs = end == End.RECORDS ? stores.byEventTime.lastMs(entry -> !DueQueue.isTimer(entry)) : -1;
             if (lastMs < 0 && (end == End.RECORDS || !function.mayRepeatTimers())) {
                 end = End.TIMERS;
-                lastMs = stores.lastEventTimeMs(function::isDueAtEnd);
+                lastMs = function.mayRepeatTimers()
+                        ? stores.lastEventTimeMs(function::isDueAtEnd)
+                        : stores.nextEndMs(function::isDueAtEnd);
             }
             if (lastMs < 0) {
                 end = End.NONE;
@@ -272,6 +280,10 @@ public final class TimerOperator implements Operator {
             if (isStepOver(calls)) {
                 context.postponedSteps().add(this::runStep);
                 return true;
+            }
+            // Most releases end after a few entries.
+            if (calls % ExpectedEntries.MAX_COUNT == CALLS_BEFORE_READ_AHEAD) {
+                stores.readAhead(dueMs() + 1);
             }
             releaseFirst(Objects.requireNonNull(stores.byEventTime.first()));
         }
@@ -300,15 +312,8 @@ public final class TimerOperator implements Operator {
             return;
         }
         byte[] key = DueQueue.key(entry);
-        BufferedChange queued = queued(entry);
+        Row row = stores.records.read(entry, key);
         stores.byEventTime.delete(entry);
-        Field value = Field.of(queued.value(), values);
-        Row row = new Row(
-                Field.of(key, stores.keys),
-                value,
-                queued.timestampMs(),
-                queued.headers(),
-                queued.source().origin());
         runFor(row, () -> callWithRecord(key, row));
     }
 
@@ -330,23 +335,23 @@ public final class TimerOperator implements Operator {
         Row row = new Row(Field.of(key, stores.keys), Field.NULL, timestampMs, List.of(), null);
         // Unlike the event time of a wall-clock timer, its own time is the same in each attempt.
         Row due = new Row(row.key(), Field.NULL, timer.time().toEpochMilli(), List.of(), null);
-        runFor(due, () -> call(key, row, call -> function.onTimer(timer, call)));
+        runFor(due, () -> {
+            KeyCall call = newCall(key, row);
+            function.onTimer(timer, call);
+            apply(call);
+        });
     }
 
     @Override
     public void countWaiting(WaitingCount count) {
-        int[] entries = {0};
-        stores.byEventTime.visit(entry -> {
-            if (count.hasMore()) {
-                return false;
-            }
-            if (entries[0]++ == MAX_COUNTED_ENTRIES) {
+        List<byte[]> entries = stores.byEventTime.head(MAX_COUNTED_ENTRIES + 1, DueQueue.NEVER);
+        for (int i = 0; i < entries.size() && !count.hasMore(); i++) {
+            if (i == MAX_COUNTED_ENTRIES) {
                 count.leaveOutRest();
             } else {
-                countWaiting(entry, count);
+                countWaiting(entries.get(i), count);
             }
-            return true;
-        });
+        }
     }
 
     private void countWaiting(byte[] entry, WaitingCount count) {
@@ -354,13 +359,9 @@ public final class TimerOperator implements Operator {
             stores.timersOf(entry).stream()
                     .filter(timer -> timer.clock() == Clock.EVENT_TIME && function.hasResult(timer))
                     .forEach(timer -> count.add(1, timer.time().toEpochMilli() + config.graceMs() + 1));
-        } else if (queued(entry).value() != null) {
+        } else if (!stores.records.read(entry, DueQueue.key(entry)).value().isNull()) {
             count.add(1, DueQueue.timeMs(entry) + config.graceMs());
         }
-    }
-
-    private BufferedChange queued(byte[] entry) {
-        return BufferedChange.read(stores.byEventTime.value(entry), config.queueStore());
     }
 
     // ---------------------------------------------------------------- wall clock
