@@ -110,7 +110,7 @@ final class Lanes {
         Map<Lane, SourceBatch> taken = new HashMap<>();
         Map<Lane, Long> skippedFrom = new HashMap<>();
         RecordBatch records = batch.records();
-        if (isWhole) {
+        if (only != null && isWhole) {
             taken.put(only, only.queue().context().copy(batch, round));
         }
         for (int index = 0; !isWhole && index < records.count(); index++) {
