@@ -81,6 +81,7 @@ final class Simulation {
     private final List<Deployment> unstarted = new ArrayList<>();
     private final Set<Path> paths = EnumSet.noneOf(Path.class);
     private final boolean hasSnapshots;
+    private final boolean hasTimers;
     private final Disruption disruption;
 
     /** A fault happens in one of so many steps, or never if this is 0. */
@@ -109,6 +110,7 @@ final class Simulation {
         hasSnapshots = isAmong(seed, FIRST_SEED_OF_SNAPSHOTS);
         boolean hasStops = isAmong(seed, FIRST_SEED_OF_STOPS);
         boolean hasPattern = isAmong(seed, FIRST_SEED_OF_PATTERNS);
+        hasTimers = hasPattern || isAmong(seed, FIRST_SEED_OF_TIMERS) || isAmong(seed, FIRST_SEED_OF_DELIVERIES);
         Deliveries.Kind delivery = isAmong(seed, FIRST_SEED_OF_DELIVERIES) || (hasPattern && seed % 2 == 0)
                 ? Deliveries.Kind.values()[(int) ((hasPattern ? seed / 2 : seed) % Deliveries.Kind.values().length)]
                 : null;
@@ -324,7 +326,8 @@ final class Simulation {
     /** The wall clock fires a timer after two waits. With a long wait, a slow instance needs more steps for these, and commits nothing meanwhile. */
     private boolean isOver(int stalledSteps, Results expected) {
         if (stalledSteps == STALLED_STEPS) {
-            return pipeline.inputWaitMs().get() <= InputWait.SHORT_MS
+            return !hasTimers
+                    || pipeline.inputWaitMs().get() <= InputWait.SHORT_MS
                     || results().equals(expected);
         }
         return stalledSteps == 3 * STALLED_STEPS;
