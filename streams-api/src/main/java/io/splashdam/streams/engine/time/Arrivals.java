@@ -110,9 +110,13 @@ public final class Arrivals {
         }
     }
 
-    /** Notes an old record, and returns true during the first wait of its series. A series ends after two waits, so time passes in between. */
+    /**
+     * Notes an old record, and returns true during the first wait of its series. A series ends after two minutes and two waits without one.
+     * After a shorter pause, the holds of several threads could overlap for ever.
+     */
     private boolean beginsOldSeries() {
-        if ((elapsedMs() - lastOldAtMs) / 2 >= wait.waitMs()) {
+        long pauseMs = elapsedMs() - lastOldAtMs;
+        if (pauseMs >= InputWait.LONG_MS && pauseMs / 2 >= wait.waitMs()) {
             firstOldAtMs = elapsedMs();
         }
         lastOldAtMs = elapsedMs();

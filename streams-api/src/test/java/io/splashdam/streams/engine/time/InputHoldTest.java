@@ -184,7 +184,7 @@ class InputHoldTest {
         assertThat(hold.heldMs()).isEqualTo(999);
         run(2 * AFTER_WAIT_MS, any -> process(1_000));
 
-        for (long pauseMs = 100; pauseMs < 3_900; pauseMs += 300) {
+        for (long pauseMs = 100; pauseMs < 120_000; pauseMs *= 2) {
             run(pauseMs, any -> {});
             process(1_000);
             assertThat(hold.heldMs()).isEqualTo(NOTHING);
