@@ -195,6 +195,7 @@ final class ScannedInput {
     /** Passes the timestamps of a batch to the hold. */
     void scan(SourceBatch batch) {
         RecordBatch records = batch.records();
+        long[] knownMs = readTimes(batch);
         for (int index = 0; index < records.count(); index++) {
             long writer = order.writers().isEmpty()
                     ? PositionHeader.NO_WRITER
@@ -205,9 +206,12 @@ final class ScannedInput {
             if (snapshot != null) {
                 hold.onScannedSnapshot(offset, snapshot);
             }
-            long timestampMs = order.extractsTimestamps()
-                    ? extractTimestamp(records, index, offset, writer)
-                    : records.timestampMs(index);
+            long timestampMs = records.timestampMs(index);
+            if (knownMs != null && knownMs[index] >= 0) {
+                timestampMs = knownMs[index];
+            } else if (order.extractsTimestamps()) {
+                timestampMs = reader.extractTimestamp(records, index, partition(), offset, hold.scannedTimeMs(writer));
+            }
             if (!advancesTime(timestampMs)) {
                 continue;
             }
@@ -224,14 +228,30 @@ final class ScannedInput {
         }
     }
 
-    private long extractTimestamp(RecordBatch records, int index, long offset, long writer) {
-        Column values = records.values();
-        long timestampMs = times == null || values.length(index) < 0
-                ? TimeReader.UNKNOWN
-                : times.timeMs(values.bytes(), values.at(index), values.length(index));
-        return timestampMs >= 0
-                ? timestampMs
-                : reader.extractTimestamp(records, index, partition(), offset, hold.scannedTimeMs(writer));
+    /**
+     * Returns what the {@link TimeReader} finds in each record, or null if all records have to be deserialized. The newest record is always
+     * deserialized. Timers take its time as proof that the input has been read so far, which a dead letter is not.
+     */
+    private long @Nullable [] readTimes(SourceBatch batch) {
+        if (times == null) {
+            return null;
+        }
+        Column values = batch.records().values();
+        long[] timesMs = new long[batch.count()];
+        int newest = -1;
+        for (int index = 0; index < timesMs.length; index++) {
+            int length = values.length(index);
+            timesMs[index] = length < 0 ? TimeReader.UNKNOWN : times.timeMs(values.bytes(), values.at(index), length);
+            if (advancesTime(timesMs[index]) && (newest < 0 || timesMs[index] > timesMs[newest])) {
+                newest = index;
+            }
+        }
+        if (newest < 0) {
+            return null;
+        }
+        long wholeMs =
+                reader.extractTimestamp(batch.records(), newest, partition(), batch.offset(newest), TaskProgress.NONE);
+        return wholeMs == timesMs[newest] ? timesMs : null;
     }
 
     /** Returns the logical time that the processed records of its lane or a replay give a record. */
