@@ -26,13 +26,18 @@ final class ForwardedIds {
     /** A table counts as this much, because a short period has many tables with few entries. */
     private static final int TABLE_BYTES = PendingIds.FIRST_BYTES;
 
-    private final RawWindowStore windows;
+    /** Kept tables may exceed the limit of the store only up to this part of the heap. */
+    private static final int HEAP_DIVISOR = 32;
 
+    private final RawWindowStore windows;
     private final long periodMs;
     private final long windowMs;
 
     /** Is twice the limit of the store. A waiting id needs half the heap of an entry, and causes only one of the two records for which a commit has room. */
     private final long maxPendingBytes;
+
+    /** Larger tables are dropped once the store has their ids. With the next ids, a table that is kept can grow to four times its size. */
+    private final long maxKeptBytes;
 
     /** Entries up to this time may have been written with another period. Negative if there are none. */
     private long otherPeriodUntilMs;
@@ -53,11 +58,15 @@ final class ForwardedIds {
     private @Nullable PendingIds spare;
 
     ForwardedIds(RawStore store, long periodMs) {
-        this.windows = new RawWindowStore(store);
+        this(store, periodMs, Runtime.getRuntime().maxMemory());
+    }
 
+    ForwardedIds(RawStore store, long periodMs, long maxHeapBytes) {
+        this.windows = new RawWindowStore(store);
         this.periodMs = periodMs;
         this.windowMs = Math.max(1, periodMs);
         this.maxPendingBytes = 2 * Math.min(store.maxUncommittedBytes(), Long.MAX_VALUE / 2);
+        this.maxKeptBytes = Math.clamp(maxHeapBytes / HEAP_DIVISOR, maxPendingBytes / 2, maxPendingBytes);
         // The entries expire by the time of their operator only.
         windows.useWatermarks();
     }
@@ -155,16 +164,19 @@ final class ForwardedIds {
 
     /** Keeps the tables if they are small, because a lookup in the store takes several times as long. */
     private void writePending() {
-        long heapBytes = 0;
         for (PendingIds ids : tables) {
             ids.writeTo(windows);
-            heapBytes += ids.heapBytes();
             writtenUntilMs = Math.max(writtenUntilMs, ids.endMs());
         }
-        if (heapBytes > maxPendingBytes) {
+        if (heapBytes() > maxKeptBytes) {
             tables.clear();
         }
         unwrittenBytes = (long) tables.size() * TABLE_BYTES;
+    }
+
+    /** Returns the size of the tables. */
+    long heapBytes() {
+        return tables.stream().mapToLong(PendingIds::heapBytes).sum();
     }
 
     private void comparePeriods() {

@@ -8,6 +8,7 @@ import io.splashdam.state.ValueLayout;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,21 @@ class ForwardedIdsTest {
         ids.add(new byte[] {2}, 0);
 
         assertThat(stores.store("ids").dirtyCount()).isPositive();
+    }
+
+    /** Has the proportions of the default cache in a heap of 256 MB. */
+    @Test
+    void theTablesStaySmallInASmallHeap() {
+        long cacheBytes = 1 << 20;
+        var ids = new ForwardedIds(stores(cacheBytes).store("ids"), PERIOD_MS, 16 * cacheBytes);
+        long largestBytes = 0;
+
+        for (int id = 0; id < 45_000; id++) {
+            ids.add(ByteBuffer.allocate(16).putInt(id).array(), 0);
+            largestBytes = Math.max(largestBytes, ids.heapBytes());
+        }
+
+        assertThat(largestBytes).isLessThan(2 * cacheBytes);
     }
 
     @ParameterizedTest
