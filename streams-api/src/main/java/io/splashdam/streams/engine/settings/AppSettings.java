@@ -131,6 +131,7 @@ public final class AppSettings {
         }
         ConfigDef.Range.atLeast(1).ensureValid("num.stream.threads", threads());
         ConfigDef.Range.atLeast(0).ensureValid("num.standby.replicas", number("num.standby.replicas"));
+        ConfigDef.Range.atLeast(1).ensureValid("commit.max.bytes", maxCommitBytes());
     }
 
     private OffsetReset parseOffsetReset(String key) {
