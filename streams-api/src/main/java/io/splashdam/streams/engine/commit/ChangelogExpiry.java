@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreShape;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
+import io.splashdam.streams.engine.log.CappedChangelogs;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ChangelogSettings;
@@ -32,6 +33,7 @@ public final class ChangelogExpiry {
     private final LogClient logClient;
     private final Map<String, String> general;
     private final CompactionPause compactionPause;
+    private final CappedChangelogs capped;
     private final Set<String> checked = new HashSet<>();
     private final Map<TopicPartition, Long> deletedBeforeMs = new HashMap<>();
 
@@ -46,6 +48,7 @@ public final class ChangelogExpiry {
         this.logClient = logClient;
         this.general = general;
         this.compactionPause = new CompactionPause(config, logClient);
+        this.capped = new CappedChangelogs(config, logClient, general);
     }
 
     /** Called after each commit, with the tasks that took part in it. */
@@ -68,7 +71,7 @@ public final class ChangelogExpiry {
                         config.changelogTopic(store.spec()), task.id().partition());
                 Long timeMs = committedMs.get(store);
                 if (timeMs != null) {
-                    addExpired(store, changelog, Math.min(timeMs, nowMs), nowMs >= nextPurgeMs, expired);
+                    addExpired(store, changelog, Math.min(timeMs, nowMs), nowMs, expired);
                 }
                 if (isDue) {
                     long streamTimeMs = streamTimeOf(store, task);
@@ -106,14 +109,17 @@ public final class ChangelogExpiry {
 
     /** Between two purges, a changelog is cut only if it covers twice the time that it has to. */
     private void addExpired(
-            RawStore store, TopicPartition changelog, long timeMs, boolean isPurge, Map<TopicPartition, Long> expired) {
+            RawStore store, TopicPartition changelog, long timeMs, long nowMs, Map<TopicPartition, Long> expired) {
         StoreShape shape = store.spec().shape();
         long retainedMs = Math.max(0, Math.max(0, timeMs) - shape.retentionMs());
-        long beforeMs = Math.min(retainedMs, store.time().retainedFromMs()) - config.additionalWindowRetentionMs();
+        long neededMs = Math.min(retainedMs, store.time().retainedFromMs());
+        long beforeMs = neededMs - config.additionalWindowRetentionMs();
         long excessMs = Math.max(0, beforeMs) - deletedBeforeMs.getOrDefault(changelog, 0L);
-        long toleratedMs = isPurge ? 0 : Math.max(0, timeMs - Math.max(0, beforeMs));
+        long toleratedMs = nowMs >= nextPurgeMs ? 0 : Math.max(0, timeMs - Math.max(0, beforeMs));
         if (excessMs > toleratedMs && ChangelogSettings.expiresByStreamTime(store.spec(), general)) {
-            expired.put(changelog, beforeMs);
+            if (!capped.cut(store.spec(), changelog, beforeMs, neededMs, nowMs)) {
+                expired.put(changelog, beforeMs);
+            }
         }
     }
 

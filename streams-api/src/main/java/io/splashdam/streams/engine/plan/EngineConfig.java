@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.order.ReplayTimes;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.topology.OffsetReset;
+import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.errors.ExceptionHandlers;
 import java.time.Duration;
 import java.util.Objects;
@@ -147,6 +148,14 @@ public record EngineConfig(
         return number(
                 StreamsConfig.WINDOW_STORE_CHANGE_LOG_ADDITIONAL_RETENTION_MS_CONFIG,
                 Duration.ofDays(1).toMillis());
+    }
+
+    /** Returns true with {@code state.changes=warn}. */
+    public boolean acceptsLostState() {
+        Object value = serdes.appConfigs().get("state.changes");
+        return value == null
+                ? Profile.isKafkaStreams()
+                : value.toString().strip().equals("warn");
     }
 
     private long number(String key, long byDefault) {

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.restore;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.store.StateStores;
+import io.splashdam.streams.engine.log.CappedChangelogs;
 import io.splashdam.streams.engine.log.KnownPartitions;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.OutOfRangePolicy;
@@ -107,6 +108,9 @@ public final class StartOffsets {
             public long continueAt(TopicPartition partition, long position, OptionalLong truncatedAt) {
                 expectReset(partition, "is at offset " + position + " of " + partition + ", which is out of range");
                 long next = truncatedAt.orElseGet(() -> resetOffset(partition, nowMs.getAsLong()));
+                if (next > position && isRepartition(partition.topic())) {
+                    CappedChangelogs.onDeleted(config, partition, position, next, "which have not been processed");
+                }
                 countDeleted(partition, position, next);
                 return next;
             }
@@ -117,6 +121,11 @@ public final class StartOffsets {
                 onCreatedAgain.run();
             }
         };
+    }
+
+    private boolean isRepartition(String topic) {
+        String prefix = config.applicationId() + "-";
+        return topic.startsWith(prefix) && topology.isRepartition(topic.substring(prefix.length()));
     }
 
     private void countDeleted(TopicPartition partition, long from, long to) {

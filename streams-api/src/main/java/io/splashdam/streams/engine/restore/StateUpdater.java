@@ -427,8 +427,11 @@ public final class StateUpdater implements AutoCloseable {
                 return;
             }
         }
-        RestoreProgress progress =
-                new SuspendableRestore(store, opener.onStandbyUpdate(task, store), () -> !isToFollowNow(task));
+        RestoreProgress progress = new SuspendableRestore(
+                store,
+                opener.onStandbyUpdate(task, store),
+                () -> !isToFollowNow(task),
+                taskStores.check(stores.store(store).spec(), task.partition(), clock.millis()));
         try {
             opener.onStandbyUpdated(task, store, ChangelogRestore.run(stores, store, reader, clock.millis(), progress));
         } catch (SuspendableRestore.Suspended e) {

@@ -3,12 +3,14 @@ package io.splashdam.streams.engine.restore;
 import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Ends a restoration between two writes if it is no longer needed. The store is then valid at its position. */
 final class SuspendableRestore implements RestoreProgress {
     private final String store;
     private final RestoreProgress progress;
     private final BooleanSupplier shouldSuspend;
+    private final Consumer<RestorePlan> check;
     private long endOffset;
 
     /** Leaves the restoration. */
@@ -25,7 +27,10 @@ final class SuspendableRestore implements RestoreProgress {
         }
     }
 
-    SuspendableRestore(String store, RestoreProgress progress, BooleanSupplier shouldSuspend) {
+    /** @param check can refuse a plan before the store is changed */
+    SuspendableRestore(
+            String store, RestoreProgress progress, BooleanSupplier shouldSuspend, Consumer<RestorePlan> check) {
+        this.check = check;
         this.store = store;
         this.progress = progress;
         this.shouldSuspend = shouldSuspend;
@@ -33,6 +38,7 @@ final class SuspendableRestore implements RestoreProgress {
 
     @Override
     public void onPlanned(RestorePlan plan) {
+        check.accept(plan);
         endOffset = plan.to();
         progress.onPlanned(plan);
     }

@@ -5,9 +5,11 @@ import io.splashdam.state.StoreSpec;
 import io.splashdam.state.cache.CacheSize;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.changelog.ChangelogRestore;
+import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.StreamsMetrics;
+import io.splashdam.streams.engine.log.CappedChangelogs;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ChangelogSettings;
 import io.splashdam.streams.engine.plan.EngineConfig;
@@ -24,6 +26,7 @@ import io.splashdam.streams.processor.TaskId;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -53,12 +56,14 @@ public final class TaskStores {
     private final EngineConfig config;
     private final LogClient logClient;
     private final StoreOpener opener;
+    private final CappedChangelogs cappedChangelogs;
 
     public TaskStores(TaskPlan taskPlan, EngineConfig config, LogClient logClient, StoreOpener opener) {
         this.taskPlan = taskPlan;
         this.config = config;
         this.logClient = logClient;
         this.opener = opener;
+        this.cappedChangelogs = new CappedChangelogs(config, logClient, opener.changelogSettings());
     }
 
     /** Returns the heap size that each of the tasks with stores may use. */
@@ -77,12 +82,13 @@ public final class TaskStores {
             if (logClient.host() == null && !Profile.isKafkaStreams()) {
                 topicConfig.putIfAbsent("segment.bytes", Integer.toString(SEGMENT_BYTES));
             }
+            // A capped retention must be longer than that of Kafka Streams, which CappedChangelogs leaves alone.
+            long additionalMs = config.additionalWindowRetentionMs() + 1;
             var _ = logClient.createTopicIfAbsent(
                     topic,
                     tasks,
                     topicConfig,
-                    ChangelogSettings.required(
-                            store, config.additionalWindowRetentionMs(), opener.changelogSettings()));
+                    ChangelogSettings.required(store, additionalMs, opener.changelogSettings()));
             int present = logClient.partitionCount(topic);
             // The store of calls has no keys, and another sub-topology may have had its name.
             boolean isOfCalls = CallStore.hasName(store.name());
@@ -195,15 +201,25 @@ public final class TaskStores {
         TaskId task = new TaskId(subTopology.id(), partition);
         long replayed = 0;
         for (String store : logged(subTopology)) {
-            try (ChangelogReader changelog = reader(opened.store(store).spec(), partition, committed)) {
-                RestoreProgress progress =
-                        new SuspendableRestore(store, opener.onRestoreStart(task, store), shouldSuspend);
+            StoreSpec spec = opened.store(store).spec();
+            try (ChangelogReader changelog = reader(spec, partition, committed)) {
+                RestoreProgress progress = new SuspendableRestore(
+                        store, opener.onRestoreStart(task, store), shouldSuspend, check(spec, partition, nowMs));
                 ChangelogRestore.Outcome outcome = ChangelogRestore.run(opened, store, changelog, nowMs, progress);
                 opener.onRestored(task, store, outcome);
                 replayed += outcome.records();
             }
         }
         return replayed;
+    }
+
+    /** Returns an action that fails if a plan would restore a store without some of its windows. */
+    Consumer<RestorePlan> check(StoreSpec store, int partition, long nowMs) {
+        return plan -> {
+            if (plan instanceof RestorePlan.Full full) {
+                cappedChangelogs.expectComplete(store, partition, full.from(), nowMs);
+            }
+        };
     }
 
     /** Opens the changelog of a store for a standby task. */

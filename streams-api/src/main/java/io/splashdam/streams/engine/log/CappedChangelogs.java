@@ -1,0 +1,173 @@
+package io.splashdam.streams.engine.log;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.state.StoreSpec;
+import io.splashdam.streams.engine.plan.ChangelogSettings;
+import io.splashdam.streams.engine.plan.EngineConfig;
+import io.splashdam.streams.engine.plan.StartFailure;
+import io.splashdam.streams.engine.remedy.Remedy;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices if the retention of a changelog has deleted windows that its store still has (docs/internals/design/retention.md). The
+ * application records the first offset that the store needs, before it deletes any records itself. A changelog that begins later is
+ * incomplete.
+ *
+ * <pre>
+ *   key: &#64;offset APPLICATION needed/TOPIC-PARTITION      value: the id of the topic, a space, and the offset
+ * </pre>
+ *
+ * <p>Owned by one thread.
+ */
+public final class CappedChangelogs {
+    private static final Logger log = LoggerFactory.getLogger(CappedChangelogs.class);
+
+    /** The stream time between two cuts of a partition, each of which blocks the thread for a few requests. */
+    private static final long CUT_INTERVAL_MS = 3_600_000;
+
+    private final EngineConfig config;
+    private final LogClient logClient;
+    private final Map<String, String> general;
+    private final String definitions;
+    private final Map<String, Boolean> capped = new HashMap<>();
+    private final Map<TopicPartition, Long> cutMs = new HashMap<>();
+
+    /** @param general the settings for all internal topics */
+    public CappedChangelogs(EngineConfig config, LogClient logClient, Map<String, String> general) {
+        this.config = config;
+        this.logClient = logClient;
+        this.general = general;
+        this.definitions = EngineConfig.definitionsTopic(config.applicationId());
+    }
+
+    /** Returns true if the brokers may delete windows of a store, or have been allowed to earlier, and the user has not chosen that. */
+    private boolean has(StoreSpec store) {
+        return store.hasOwnChangelog()
+                && ChangelogSettings.expiresByStreamTime(store, general)
+                && capped.computeIfAbsent(
+                        config.changelogTopic(store), topic -> hasLimit(store, topic) || hasEntries(topic));
+    }
+
+    /** A changelog that Kafka Streams has created keeps the retention with which that program has run. */
+    private boolean hasLimit(StoreSpec store, String topic) {
+        String retentionMs = logClient.topicSettings(topic).get("retention.ms");
+        String ofKafkaStreams = store.shape()
+                .changelogConfig(config.additionalWindowRetentionMs())
+                .get("retention.ms");
+        return retentionMs != null
+                && (retentionMs.equals("-1") || !retentionMs.equals(ofKafkaStreams))
+                && !logClient.keepsRows(topic);
+    }
+
+    private boolean hasEntries(String topic) {
+        String topicId = logClient.topicId(topic);
+        return !topicId.isEmpty()
+                && entries().entrySet().stream()
+                        .anyMatch(each -> each.getKey().startsWith(key(topic))
+                                && each.getValue().startsWith(topicId));
+    }
+
+    /**
+     * Called before a store is emptied and restored from the beginning of its changelog.
+     *
+     * @throws StartFailure if the store would lack windows
+     */
+    public void expectComplete(StoreSpec store, int partition, long beginning, long nowMs) {
+        if (!has(store)) {
+            return;
+        }
+        var changelog = new TopicPartition(config.changelogTopic(store), partition);
+        OptionalLong needed = needed(changelog);
+        if (needed.isPresent() && needed.getAsLong() < beginning) {
+            onDeleted(config, changelog, needed.getAsLong(), beginning, "which store " + store.name() + " needs");
+        }
+        if (needed.orElse(-1) < beginning) {
+            try {
+                record(changelog, beginning, nowMs);
+            } catch (LogAccessFailure | CommitFailure e) {
+                onFailure(e);
+            }
+        }
+    }
+
+    /** Throws a {@link StartFailure} for records that an internal topic has lost, unless the user accepts the loss. */
+    public static void onDeleted(EngineConfig config, TopicPartition partition, long from, long end, String use) {
+        String loss = "The offsets " + from + " to " + (end - 1) + " of " + partition + ", " + use
+                + ", have been deleted, probably by the retention of that topic";
+        if (!config.acceptsLostState()) {
+            throw new StartFailure(loss + ". Process the input again with " + Remedy.START_AGAIN
+                    + ", or go on without these records by starting once with state.changes=warn");
+        }
+        log.warn("{}. Results may lack them", loss);
+    }
+
+    /**
+     * Deletes the records of a capped changelog before a time. Returns false if the changelog is known not to be capped.
+     *
+     * @param neededMs the earliest time that the store needs. It does not precede {@code beforeMs}
+     */
+    public boolean cut(StoreSpec store, TopicPartition changelog, long beforeMs, long neededMs, long nowMs) {
+        try {
+            if (!has(store)) {
+                return false;
+            }
+            if (beforeMs >= cutMs.getOrDefault(changelog, 0L) + CUT_INTERVAL_MS) {
+                cutMs.put(changelog, beforeMs);
+                cut(changelog, beforeMs, neededMs, nowMs);
+            }
+        } catch (LogAccessFailure | CommitFailure e) {
+            log.info("Cannot delete the expired records of {}: {}", changelog, e.getMessage());
+        }
+        return true;
+    }
+
+    private void cut(TopicPartition changelog, long beforeMs, long neededMs, long nowMs) {
+        long needed = logClient.offsetForTime(changelog, neededMs);
+        // Needed records may have preceded the first one. The last ones may hold the stream time of their store.
+        if (needed > logClient.beginningOffset(changelog) && needed < logClient.endOffset(changelog)) {
+            record(changelog, needed, nowMs);
+            logClient.deleteBefore(Map.of(changelog, Math.min(needed, logClient.offsetForTime(changelog, beforeMs))));
+        }
+    }
+
+    private OptionalLong needed(TopicPartition changelog) {
+        String[] entry = entries().getOrDefault(key(changelog.toString()), "").split(" ");
+        return entry.length == 2 && entry[0].equals(logClient.topicId(changelog.topic()))
+                ? OptionalLong.of(Long.parseLong(entry[1]))
+                : OptionalLong.empty();
+    }
+
+    private void record(TopicPartition changelog, long offset, long nowMs) {
+        String entry = logClient.topicId(changelog.topic()) + " " + offset;
+        CompactedTopic.write(
+                logClient, config.applicationId(), definitions, Map.of(key(changelog.toString()), entry), nowMs);
+    }
+
+    private Map<String, String> entries() {
+        try {
+            return logClient.topics().contains(definitions) ? CompactedTopic.read(logClient, definitions) : Map.of();
+        } catch (LogAccessFailure e) {
+            onFailure(e);
+            return Map.of();
+        }
+    }
+
+    /** An application without the permission for its definitions must still run. */
+    private void onFailure(RuntimeException failure) {
+        for (Throwable cause = failure; !(cause instanceof AuthorizationException); cause = cause.getCause()) {
+            if (cause == null) {
+                throw failure;
+            }
+        }
+        log.warn("A loss of windows may go unnoticed without topic {}: {}", definitions, failure.getMessage());
+    }
+
+    private String key(String name) {
+        return KnownPartitions.PREFIX + config.applicationId() + " needed/" + name;
+    }
+}

@@ -1,0 +1,141 @@
+package io.splashdam.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.splashdam.broker.cluster.TopicPartition;
+import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.TimeWindows;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks that an application stops if the retention of an internal topic has deleted records that it needs. */
+class CappedRetentionIT {
+    private static final long DAY_MS = 86_400_000;
+    private static final long FIRST_MS = (System.currentTimeMillis() / DAY_MS - 10) * DAY_MS;
+    private static final String CHANGELOG = "app-days-changelog";
+    private static final String REPARTITION = "app-moved-repartition";
+
+    private Rig rig;
+
+    @BeforeEach
+    void open(@TempDir Path temp) {
+        rig = new Rig(temp).withoutWait();
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void aRestoreWithoutOpenWindowsIsRefusedUntilTheLossIsAccepted(Mode mode) throws Exception {
+        createCappedChangelog();
+        count(mode, "a", 0);
+        deleteAll(CHANGELOG);
+
+        for (int start = 0; start < 2; start++) {
+            try (KafkaStreams app = startCounting(mode)) {
+                assertThat(Rig.failureOf(app))
+                        .hasMessageContainingAll("offsets 0 to", CHANGELOG + "-0", "store days", "state.changes=warn");
+            }
+        }
+        try (KafkaStreams app = startCounting(mode, "state.changes", "warn")) {
+            Rig.catchUp(app);
+        }
+        count(mode, "b", 0);
+        assertThat(rig.lines.values("out")).containsExactly("a 1", "b 1");
+    }
+
+    @Test
+    void expiredWindowsMayBeDeleted() throws Exception {
+        createCappedChangelog();
+        try (KafkaStreams app = startCounting(Mode.EMBEDDED)) {
+            // The stream time of a commit counts after the next one.
+            for (int day : new int[] {0, 5, 5, 5}) {
+                rig.lines.writeByKey("in", "a", "", FIRST_MS + day * DAY_MS);
+                Rig.catchUp(app);
+            }
+            Rig.eventually(
+                    () -> assertThat(rig.client.beginningOffset(CHANGELOG, 0)).isPositive());
+        }
+
+        count(Mode.EMBEDDED, "a", 5);
+
+        assertThat(rig.lines.values("out")).endsWith("a 3", "a 4");
+    }
+
+    @Test
+    void unreadRecordsOfARepartitionTopicAreNotPassedOver() throws Exception {
+        rig.lines.writeKeys("in", 3);
+        try (KafkaStreams app = startMoving()) {
+            Rig.catchUp(app);
+        }
+        rig.client
+                .groupOffsets()
+                .commit("app", Map.of(new TopicPartition(REPARTITION, 0), 0L))
+                .join();
+        deleteAll(REPARTITION);
+
+        try (KafkaStreams app = startMoving()) {
+            assertThat(Rig.failureOf(app)).hasMessageContainingAll(REPARTITION + "-0", "have not been processed");
+        }
+        try (KafkaStreams app = startMoving("state.changes", "warn")) {
+            Rig.catchUp(app);
+            assertThat(app.droppedRecords()).extracting(DroppedRecords::cause).contains(DroppedRecords.Cause.DELETED);
+        }
+    }
+
+    private void createCappedChangelog() {
+        rig.client.createTopic(
+                CHANGELOG, 1, Map.of("cleanup.policy", "compact,delete", "retention.ms", String.valueOf(30 * DAY_MS)));
+    }
+
+    private void deleteAll(String topic) {
+        rig.client.deleteRecordsBefore(topic, 0, rig.client.endOffset(topic, 0)).join();
+    }
+
+    private void count(Mode mode, String key, int day) throws InterruptedException {
+        rig.lines.writeByKey("in", key, "", FIRST_MS + day * DAY_MS);
+        try (KafkaStreams app = startCounting(mode)) {
+            Rig.catchUp(app);
+        }
+    }
+
+    /** The store is in memory, so each start restores it. */
+    private KafkaStreams startCounting(Mode mode, Object... more) {
+        return rig.start(
+                mode,
+                builder -> builder.stream("in")
+                        .groupByKey()
+                        .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofDays(1), Duration.ofHours(1)))
+                        .count(Materialized.as("days"))
+                        .toStream()
+                        .map((window, count) -> KeyValue.pair(window.key(), window.key() + " " + count))
+                        .to("out"),
+                with(more, "repartition.purge.interval.ms", 0));
+    }
+
+    private KafkaStreams startMoving(Object... more) {
+        return rig.start(
+                Mode.MEMBER,
+                builder -> builder.stream("in")
+                        .repartition(Repartitioned.as("moved"))
+                        .to("out"),
+                more);
+    }
+
+    private static Object[] with(Object[] some, Object... others) {
+        return Stream.concat(Stream.of(some), Stream.of(others)).toArray();
+    }
+}
