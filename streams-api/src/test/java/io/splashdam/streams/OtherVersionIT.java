@@ -88,7 +88,15 @@ class OtherVersionIT {
         assertThat(stateOf(next)).isEqualTo("WAITING");
         old.close();
 
-        assertThat(failureOf(next)).hasMessageContaining("has unread records, which would be lost");
+        assertThat(failureOf(next))
+                .hasMessageContainingAll("has unread records, which would be lost", "run the previous version");
+        next.close();
+
+        try (KafkaStreams previous = start(OtherVersionIT::repartitioned, cluster())) {
+            catchUp(previous);
+        }
+        start(Rig::copy, cluster());
+        expectCopied("a", "b");
     }
 
     @Test

@@ -368,7 +368,8 @@ record Comparison(DeclaredState declared, StoredState stored, StateNames names) 
 
     private StateChange ofUnusedRepartition(String topic) {
         String problem = stored.hasUnread().test(topic)
-                ? "is no longer in the topology, but has unread records, which would be lost"
+                ? "is no longer in the topology, but has unread records, which would be lost. To finish them, run the"
+                        + " previous version without new input until it has caught up"
                 : "";
         return new StateChange(topic, topicLabel(topic), StateChange.Outcome.GIVEN_UP, problem, topic);
     }
