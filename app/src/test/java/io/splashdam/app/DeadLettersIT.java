@@ -244,6 +244,39 @@ class DeadLettersIT {
     }
 
     @Test
+    void aRollbackUndoesAReplayAndReopensItsLetters() throws InterruptedException {
+        produce(1);
+        try (KafkaStreams application = start("local")) {
+            awaitLetters(2);
+        }
+        assertThat(maintain("savepoint", "before").out()).contains("2 open dead letters");
+        isDown = false;
+        letters("--replay", "dead", "--execute");
+        assertThat(maintain("savepoint", "early").err()).contains("replayed dead letters wait");
+        run("local");
+        assertThat(total("sums")).isEqualTo(10_000);
+        CommandRun repaired = maintain("savepoint", "repaired");
+        assertThat(repaired.exitCode()).as(repaired.err()).isZero();
+        assertThat(repaired.out()).doesNotContain("open dead letters");
+
+        assertThat(maintain("rollback", "before", "--execute").out()).contains("write letters");
+        awaitLetters(2);
+        assertThat(letters("--replay", "dead", "--execute").out()).contains("replayed 2 dead letters");
+        produce(1);
+        run("local");
+
+        assertThat(total("sums")).isEqualTo(20_000);
+    }
+
+    private CommandRun maintain(String command, String savepoint, String... options) {
+        String path = directory.resolve(savepoint).toString();
+        return CommandRun.of(Stream.concat(
+                        Stream.of(command, path, "--application-id", "shop", "--bootstrap", bootstrap),
+                        Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    @Test
     void aLetterFromBeforeAResetIsNotCountedAgain() throws InterruptedException {
         produce(1);
         try (KafkaStreams application = start("local")) {

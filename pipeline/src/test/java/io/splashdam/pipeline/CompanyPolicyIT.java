@@ -3,6 +3,7 @@ package io.splashdam.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.splashdam.broker.process.CompanyPolicy;
 import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.streams.LogCapture;
 import io.splashdam.streams.LogConnection;

@@ -3,6 +3,7 @@ package io.splashdam.console.errors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.console.LetterLedger;
 import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.console.messages.NewRecord;
 import io.splashdam.console.read.Outcome;
@@ -21,14 +22,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the dead letters that have been replayed or dismissed. The key of a record in its topic is {@code
- * TOPIC_ID/PARTITION/BLOCK}, and the value has one bit for each offset of that block. Committed offsets would not do,
+ * Tracks the dead letters that have been replayed or dismissed, in a {@link LetterLedger}. Committed offsets would not do,
  * because they expire, and because letters are handled in any order.
  */
 final class Ledger {
-    static final String TOPIC = "__console_dead_letters";
+    static final String TOPIC = LetterLedger.TOPIC;
 
-    private static final int BLOCK_OFFSETS = 4_096;
     private static final long MARKER_WAIT_MS = 1_000;
     private static final long MARKER_PAUSE_NS = 10_000_000;
     private static final Map<String, String> SETTINGS =
@@ -82,7 +81,7 @@ final class Ledger {
             } else if (outcome == Outcome.COMMITTED
                     && name != null
                     && bits != null
-                    && bits.remaining() <= BLOCK_OFFSETS / Byte.SIZE) {
+                    && bits.remaining() <= LetterLedger.BLOCK_OFFSETS / Byte.SIZE) {
                 blocks.put(name, BitSet.valueOf(bits));
             }
         });
@@ -145,10 +144,10 @@ final class Ledger {
     }
 
     private static String key(UUID topicId, Position letter) {
-        return topicId + "/" + letter.partition() + "/" + letter.offset() / BLOCK_OFFSETS;
+        return LetterLedger.key(topicId.toString(), letter.partition(), letter.offset());
     }
 
     private static int bit(Position letter) {
-        return (int) (letter.offset() % BLOCK_OFFSETS);
+        return LetterLedger.bit(letter.offset());
     }
 }

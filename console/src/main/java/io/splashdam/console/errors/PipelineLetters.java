@@ -1,6 +1,7 @@
 package io.splashdam.console.errors;
 
 import io.splashdam.broker.cluster.TopicImage;
+import io.splashdam.broker.console.LetterLedger;
 import io.splashdam.broker.console.RemoteCluster;
 import io.splashdam.console.read.ClientTopics;
 import io.splashdam.console.snapshot.Snapshot;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * On Apache Kafka, the ledger has a name that the ACLs of the pipeline cover.
  */
 final class PipelineLetters implements LetterLog {
-    private static final String LEDGER_SUFFIX = "-splashdam-letters";
-
     private final RemoteCluster cluster;
     private final ClientTopics topics;
     private List<TopicImage> found = List.of();
@@ -32,7 +31,7 @@ final class PipelineLetters implements LetterLog {
     /** Returns true for the topics that the console of a pipeline may access. */
     static boolean isVisible(RemoteCluster cluster, String topic) {
         return topic.equals(Ledger.TOPIC)
-                || topic.equals(cluster.pipelineId() + LEDGER_SUFFIX)
+                || topic.equals(cluster.pipelineId() + LetterLedger.SUFFIX)
                 || cluster.isOwn().test(topic);
     }
 
@@ -43,8 +42,9 @@ final class PipelineLetters implements LetterLog {
                 .flatMap(name -> Stream.ofNullable(topics.find(name)))
                 .toList();
         if (ledger == null && !found.isEmpty()) {
-            ledger =
-                    topics.isOfSplashdam(found.getFirst().name()) ? Ledger.TOPIC : cluster.pipelineId() + LEDGER_SUFFIX;
+            ledger = topics.isOfSplashdam(found.getFirst().name())
+                    ? Ledger.TOPIC
+                    : cluster.pipelineId() + LetterLedger.SUFFIX;
         }
         List<Long> version = List.of(++searches);
         return found.stream().map(topic -> new Found(topic, version)).toList();

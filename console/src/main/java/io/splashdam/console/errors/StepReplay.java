@@ -42,7 +42,7 @@ final class StepReplay extends Replay {
             "CreateTime");
 
     static final String RESET =
-            "The application has been reset since, so it has probably processed the record again. Dismiss the letter.";
+            "The application has been reset or rolled back since, so it processes the record again, or has a newer letter for it. Dismiss this letter.";
 
     private static final String KEY = "splashdam.retry.key";
     private static final String ID = "splashdam.retry.id";

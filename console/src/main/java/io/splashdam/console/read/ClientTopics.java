@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -36,6 +37,7 @@ public final class ClientTopics implements Topics, AutoCloseable {
     /** Only our brokers know this setting. */
     private static final String DURABILITY = "durability";
 
+    private static final String SEGMENT_BYTES = "segment.bytes";
     private static final long METADATA_PAUSE_NS = 20_000_000;
 
     private final Map<String, Object> settings;
@@ -119,8 +121,11 @@ public final class ClientTopics implements Topics, AutoCloseable {
         }
         Map<String, String> known = new HashMap<>(topicSettings);
         known.remove(DURABILITY);
-        NewTopic topic = new NewTopic(name, Optional.of(1), Optional.empty()).configs(known);
-        await(admin().createTopics(List.of(topic)).all(), TopicExistsException.class);
+        // The policy of a cluster may forbid the size of segments, which only saves space.
+        if (known.containsKey(SEGMENT_BYTES) && !isPermitted(newTopic(name, known))) {
+            known.remove(SEGMENT_BYTES);
+        }
+        await(admin().createTopics(List.of(newTopic(name, known))).all(), TopicExistsException.class);
         for (BooleanSupplier hasTime = Readers.timer(TIMEOUT_MS);
                 find(name) == null;
                 LockSupport.parkNanos(METADATA_PAUSE_NS)) {
@@ -128,6 +133,19 @@ public final class ClientTopics implements Topics, AutoCloseable {
                 throw new UnavailableException("the brokers do not know the new topic " + name);
             }
         }
+    }
+
+    private static NewTopic newTopic(String name, Map<String, String> topicSettings) {
+        return new NewTopic(name, Optional.of(1), Optional.empty()).configs(topicSettings);
+    }
+
+    private boolean isPermitted(NewTopic topic) {
+        return admin().createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true))
+                .all()
+                .toCompletionStage()
+                .handle((_, failure) -> failure == null)
+                .toCompletableFuture()
+                .join();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.splashdam.console.errors;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
@@ -30,10 +31,12 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -120,6 +123,55 @@ class PipelineLettersIT {
                     expectTotals(pipeline, 75);
                 }
             }
+        }
+    }
+
+    @Test
+    void aRollbackReopensTheLettersThatWereOpenAtTheSavepoint() throws Exception {
+        Path shops = Files.writeString(temp.resolve("shops.csv"), "id,city\na,Oslo\n");
+        Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n2,a,-30\n");
+        Path savepoint = temp.resolve("savepoint");
+        try (Splashdam log = Splashdam.inMemory()) {
+            Supplier<Pipeline> program = () -> program()
+                    .source("shops", DataFiles.mirror(shops).as(CsvLines.of("id")))
+                    .source("orders", DataFiles.mirror(orders).as(CsvLines.of("id")))
+                    .set("processing.exception.handler", "continue")
+                    .set("errors.dead.letter.queue.topic.name", LETTERS)
+                    .build(Embedded.on(log));
+            var api = new Api(log.console(0));
+            Consumer<Consumer<Pipeline>> stopped = action -> {
+                try (Pipeline pipeline = program.get()) {
+                    action.accept(pipeline);
+                }
+            };
+            assertThat(sumAfterRun(program)).isEqualTo(100L);
+            stopped.accept(pipeline -> pipeline.savepoint(savepoint));
+            Files.writeString(orders, "3,a,-5\n", StandardOpenOption.APPEND);
+            assertThat(sumAfterRun(program)).isEqualTo(100L);
+            isCorrected = true;
+            api.post("errors/" + LETTERS + "/replay", ErrorsIT.select(api, 2)).json();
+            assertThatThrownBy(() -> stopped.accept(pipeline -> pipeline.savepoint(temp.resolve("early"))))
+                    .hasMessageContaining("replayed dead letters wait");
+            assertThat(sumAfterRun(program)).isEqualTo(65L);
+            stopped.accept(pipeline -> pipeline.savepoint(temp.resolve("repaired")));
+
+            // The later record is read again, and only the earlier one needs its letter.
+            stopped.accept(pipeline -> pipeline.rollback(savepoint));
+            assertThat(sumAfterRun(program)).isEqualTo(95L);
+            api.post("errors/" + LETTERS + "/replay", ErrorsIT.select(api, 1)).json();
+            assertThat(sumAfterRun(program)).isEqualTo(65L);
+
+            stopped.accept(pipeline -> assertThat(
+                            pipeline.rollback(temp.resolve("repaired")).toString())
+                    .doesNotContain("write letters"));
+            assertThat(sumAfterRun(program)).isEqualTo(65L);
+        }
+    }
+
+    private static Object sumAfterRun(Supplier<Pipeline> program) throws InterruptedException {
+        try (Pipeline pipeline = program.get()) {
+            pipeline.run();
+            return pipeline.app().store("sums").get("a");
         }
     }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public enum FormatVersion {
     DATA_DIRECTORY(2, 3, "or another directory"),
     BACKUP(1, 2, "or another backup"),
-    SAVEPOINT(1, 2, "or another savepoint"),
+    SAVEPOINT(1, 3, "or another savepoint"),
     STATE_DIRECTORY(1, 1, "or another state.dir"),
     /** Covers the internal topics and the offsets of an application or pipeline, and the positions of its connectors. */
     APPLICATION(2, 5, "or another id for the application or pipeline"),

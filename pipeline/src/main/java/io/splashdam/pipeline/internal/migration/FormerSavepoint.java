@@ -4,16 +4,20 @@ import io.splashdam.streams.engine.log.CompactedTopic;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Converts the manifest of a savepoint of format 1 while it is read. The savepoint itself never changes. */
+/** Converts the manifest of a savepoint of format 1 or 2 while it is read. The savepoint itself never changes. */
 public final class FormerSavepoint {
     private FormerSavepoint() {}
 
     /** Returns the JSON of a manifest in the present format. */
     public static String manifest(String version, String json) {
-        if (!version.equals("1")) {
+        if (!version.equals("1") && !version.equals("2")) {
             return json;
         }
         ObjectNode manifest = Json.parse(json);
+        var _ = manifest.withObjectProperty("letters");
+        if (version.equals("2")) {
+            return manifest.toString();
+        }
         manifest.withObjectProperty("provenance")
                 .forEachEntry((key, part) -> FormerProvenance.convert(key, (ObjectNode) part));
         for (JsonNode output : manifest.path("outputs")) {

@@ -12,13 +12,19 @@ import java.util.stream.Stream;
 public final class LetterTopics {
     private LetterTopics() {}
 
-    /** @param clientSettings the settings with which the console connects */
-    public static RemoteCluster of(PartGraph graph, Map<String, Object> clientSettings) {
+    /** Returns the dead letter topics that a pipeline names. They need not exist. */
+    public static Set<String> deadLetterTopics(PartGraph graph) {
         Set<String> letters = new HashSet<>(Set.of(PausedParts.defaultDeadLetterTopic(graph.id())));
         graph.parts().stream()
                 .flatMap(part -> Stream.ofNullable(part.deadLetterTopic()))
                 .forEach(letters::add);
         graph.applications().forEach(app -> letters.addAll(app.outline().deadLetterTopicsOfRetries()));
+        return letters;
+    }
+
+    /** @param clientSettings the settings with which the console connects */
+    public static RemoteCluster of(PartGraph graph, Map<String, Object> clientSettings) {
+        Set<String> letters = deadLetterTopics(graph);
         return new RemoteCluster(
                 graph.id(),
                 clientSettings,

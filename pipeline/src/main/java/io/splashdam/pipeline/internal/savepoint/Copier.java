@@ -60,6 +60,11 @@ record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
 
     /** Replaces the saved topics and the store definitions of an application, and sets offsets. */
     void install(String id, Manifest.Application saved, Map<TopicPartition, Commit> offsets) {
+        installTopics(id, saved);
+        installProgress(id, saved, offsets);
+    }
+
+    void installTopics(String id, Manifest.Application saved) {
         StoredApplication application = cluster.application(id);
         cluster.delete(saved.topics().keySet());
         saved.topics().forEach((name, internal) -> {
@@ -70,6 +75,10 @@ record Copier(Cluster cluster, Archive archive, Consumer<String> progress) {
             append(name, internal.records(), application.hasWindows(name, saved.definitions()));
         });
         saved.grown().forEach(cluster.logClient()::growTopic);
+    }
+
+    void installProgress(String id, Manifest.Application saved, Map<TopicPartition, Commit> offsets) {
+        StoredApplication application = cluster.application(id);
         application.setDefinitions(saved.definitions());
         application.setCommits(offsets);
     }

@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topicIds of the inputs and the outputs
  * @param provenance what the results of each application come from
+ * @param letters the {@link OpenLetters}, by their topics
  */
 record Manifest(
         long timeMs,
         Map<String, Application> applications,
         Map<String, Output> outputs,
         Map<String, String> topicIds,
-        Map<String, Provenance> provenance) {
+        Map<String, Provenance> provenance,
+        Map<String, RecordFile> letters) {
     /**
      * @param definitions the entries of the store definitions
      * @param topics the changelogs, and the unread parts of the repartition topics
@@ -74,13 +76,15 @@ record Manifest(
     record RecordFile(String file, long records, long checksum) {}
 
     Stream<RecordFile> recordFiles() {
-        return Stream.concat(
-                applications.values().stream()
-                        .flatMap(each -> each.topics.values().stream())
-                        .map(Internal::records),
-                outputs.values().stream()
-                        .flatMap(each ->
-                                Stream.concat(Stream.ofNullable(each.content), Stream.ofNullable(each.unread))));
+        return Stream.of(
+                        letters.values().stream(),
+                        applications.values().stream()
+                                .flatMap(each -> each.topics.values().stream())
+                                .map(Internal::records),
+                        outputs.values().stream()
+                                .flatMap(each ->
+                                        Stream.concat(Stream.ofNullable(each.content), Stream.ofNullable(each.unread))))
+                .flatMap(files -> files);
     }
 
     Stream<Offset> offsetsIn(String topic) {

@@ -63,11 +63,15 @@ final class Rollback {
     private final List<Part> applications;
     private final Copier copier;
     private final Manifest manifest;
+    private final OpenLetters letters;
     private final Journal journal = Journal.empty();
     private final Report report = new Report();
 
     /** The outputs that have changed since the savepoint. */
     private final Map<String, Manifest.Output> changed = new TreeMap<>();
+
+    /** The saved dead letters that are written again, by their topics. */
+    private final Map<String, Manifest.RecordFile> reopened = new TreeMap<>();
 
     /** The sinks whose targets can keep results of the undone version. */
     private final Set<String> uncorrected = new TreeSet<>();
@@ -84,6 +88,7 @@ final class Rollback {
         this.copier = new Copier(cluster, archive, request.progress());
         copier.progress().accept("verifying " + directory);
         this.manifest = copier.archive().verify();
+        this.letters = new OpenLetters(copier, Set.of());
     }
 
     ResetReport run() {
@@ -126,6 +131,7 @@ final class Rollback {
                                     + manifest.outputs().keySet());
                 });
         manifest.outputs().forEach(this::planOutput);
+        manifest.letters().forEach(this::planLetters);
         var owners = new TopicOwners(cluster, graph, journal);
         applications.forEach(
                 part -> planApplication(part, owners.internalTopics(part).own()));
@@ -148,6 +154,7 @@ final class Rollback {
                 || (isSameTopic(topic)
                         && ends.equals(output.ends())
                         && hasSameReturns(topic, output)
+                        && !hasLetters(topic)
                         && firstLost(topic).isEmpty())) {
             report.step("keep output", topic, "its records stay, and new results follow them");
             return;
@@ -182,6 +189,21 @@ final class Rollback {
         if (output.content() != null || output.unread() != null || hasSink) {
             report.note("what other producers have written to topic " + topic
                     + " since the savepoint is undone too, unless you add " + PipelineRemedies.keepTopic(topic));
+        }
+    }
+
+    /** The readers of an output have seen its dead letters, so they must skip the copies. */
+    private boolean hasLetters(String topic) {
+        Manifest.RecordFile saved = manifest.letters().get(topic);
+        return saved != null && saved.records() > 0 && !graph.readersOf(topic).isEmpty();
+    }
+
+    private void planLetters(String topic, Manifest.RecordFile saved) {
+        long count = letters.count(saved, changed.keySet());
+        if (count > 0) {
+            reopened.put(topic, saved);
+            report.step("write letters", topic, count + " dead letters were open at the savepoint, and are open again");
+            report.note("replays since the savepoint are undone, so replay the open dead letters of " + topic);
         }
     }
 
@@ -322,6 +344,12 @@ final class Rollback {
     }
 
     private void change() {
+        manifest.applications().forEach((id, saved) -> {
+            cluster.delete(journal.deleted().getOrDefault(id, Set.of()));
+            copier.installTopics(id, saved);
+        });
+        // The letters name the new topics, and precede the corrections of their own topic.
+        reopened.forEach((topic, saved) -> letters.restore(topic, saved, changed.keySet()));
         Map<String, List<Long>> copies = new HashMap<>();
         changed.forEach((topic, output) -> {
             List<Long> undoneEnds = cluster.ends(topic);
@@ -340,9 +368,6 @@ final class Rollback {
         });
         manifest.applications().forEach((id, saved) -> {
             Set<String> deleted = journal.deleted().getOrDefault(id, Set.of());
-            cluster.delete(deleted.stream()
-                    .filter(topic -> !saved.topics().containsKey(topic))
-                    .collect(Collectors.toSet()));
             Map<TopicPartition, Commit> offsets = new HashMap<>();
             // These remain for the partitions that only a later run has read.
             for (TopicPartition input : cluster.logClient().committedOffsets(id).keySet()) {
@@ -361,7 +386,7 @@ final class Rollback {
                                 : StoredApplication.inCopy(
                                         Objects.requireNonNull(each.inCopy()), index -> first + index));
             }
-            copier.install(id, saved, offsets);
+            copier.installProgress(id, saved, offsets);
         });
         rollBackProvenance();
     }

@@ -41,7 +41,12 @@ final class Savepoint {
     private final Set<String> outputs;
     private final Copier copier;
     private final Manifest manifest = new Manifest(
-            System.currentTimeMillis(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+            System.currentTimeMillis(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>());
     private final Report report = new Report();
 
     private Savepoint(Copier copier, PartGraph graph) {
@@ -85,7 +90,18 @@ final class Savepoint {
 
     private Manifest save(Withdrawal withdrawal) {
         var owners = new TopicOwners(cluster, graph, Journal.empty());
-        graph.parts(Part::isApplication).forEach(part -> save(part, owners.internalTopics(part)));
+        Set<String> internal = new TreeSet<>();
+        for (Part part : graph.parts(Part::isApplication)) {
+            InternalTopics found = owners.internalTopics(part);
+            save(part, found);
+            internal.addAll(found.own());
+        }
+        new OpenLetters(copier, internal).save(graph, outputs).forEach((topic, file) -> {
+            manifest.letters().put(topic, file);
+            if (file.records() > 0) {
+                report.step("save letters", topic, file.records() + " open dead letters");
+            }
+        });
         outputs.stream()
                 .filter(cluster.topics()::contains)
                 .forEach(topic ->

@@ -242,4 +242,9 @@ public final class HeldRecords {
         Origin origin = id == null ? null : Origin.unknown().withId(id);
         return new Row(heldKey, heldValue, timestampMs, RecordIds.without(headers), origin);
     }
+
+    /** Returns true if a key of the store's changelog is that of the owner's value. */
+    public static boolean isOwnerKey(byte[] key, int at, int length) {
+        return Arrays.equals(key, at, at + length, OWNER_KEY, 0, OWNER_KEY.length);
+    }
 }

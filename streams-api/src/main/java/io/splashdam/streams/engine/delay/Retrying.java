@@ -186,13 +186,17 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
     }
 
     @Override
+    public @Nullable String letterTopic() {
+        return plan.deadLetterTopic();
+    }
+
+    @Override
     public Cursor cursor() {
         byte[] stored = store.get(HeldRecords.OWNER_KEY);
         if (stored == null) {
             return new Cursor(step, "", 0);
         }
-        String[] parts = new String(stored, StandardCharsets.UTF_8).split("@", 2);
-        return new Cursor(step, parts[0], Long.parseLong(parts[1]));
+        return Cursor.parse(step, new String(stored, StandardCharsets.UTF_8));
     }
 
     /** The letters wait like records whose retry is due, so that slow steps do not prolong a transaction. */
@@ -228,7 +232,7 @@ public final class Retrying implements Operator, OperatorFailureHandler, ReplayT
     }
 
     private void save(Cursor next) {
-        store.put(HeldRecords.OWNER_KEY, (next.topicId() + "@" + next.offset()).getBytes(StandardCharsets.UTF_8));
+        store.put(HeldRecords.OWNER_KEY, next.encode().getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

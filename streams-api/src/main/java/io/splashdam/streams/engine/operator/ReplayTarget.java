@@ -18,7 +18,18 @@ public interface ReplayTarget {
      * @param step the name of the step's changelog, without {@code -changelog}
      * @param topicId empty if nothing has been read yet
      */
-    record Cursor(String step, String topicId, long offset) {}
+    record Cursor(String step, String topicId, long offset) {
+        /** Reads the result of {@link #encode}. */
+        public static Cursor parse(String step, String text) {
+            String[] parts = text.split("@", 2);
+            return new Cursor(step, parts[0], Long.parseLong(parts[1]));
+        }
+
+        /** Returns the text that the store of the step keeps. */
+        public String encode() {
+            return topicId + "@" + offset;
+        }
+    }
 
     /** Holds a dead letter as its topic had it, without the headers that describe the failure. */
     @SuppressWarnings("ArrayRecordComponent")
@@ -26,6 +37,10 @@ public interface ReplayTarget {
 
     /** Returns the key of the records for this task: {@code PARTITION/CHANGELOG_TOPIC_ID}. A reset changes it. */
     String key();
+
+    /** Returns the topic to which the step writes its dead letters, or null if it no longer writes any. */
+    @Nullable
+    String letterTopic();
 
     Cursor cursor();
 

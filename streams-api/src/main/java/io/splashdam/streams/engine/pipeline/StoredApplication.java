@@ -10,6 +10,7 @@ import io.splashdam.streams.engine.input.InputRows;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.InputHistory;
+import io.splashdam.streams.engine.log.LetterTopicNames;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -42,6 +43,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.header.Header;
 
 /**
  * Reads and changes what is stored for an application: its internal topics, the definitions of its stores, its commits, its local
@@ -211,6 +213,33 @@ public record StoredApplication(LogClient logClient, String id) {
                         && !key.startsWith(StoreDefinitions.LAYOUT + Layout.KEYED)
                         && !needed.contains(key),
                 System.currentTimeMillis());
+    }
+
+    // ---------------------------------------------------------------- dead letters
+
+    /** Answers questions about the dead letters of stopped applications. A letter is given by its headers. Used by one thread. */
+    public interface Letters {
+        /** Returns true if a replay does not append the letter to its original topic. */
+        boolean isOfStep(List<Header> headers);
+
+        /** Returns true if a step of the applications would take the letter back now. */
+        boolean canReturn(List<Header> headers);
+
+        /** Lets a letter that {@linkplain #canReturn could return} do so again, after its application has got new topics. */
+        List<Header> renew(List<Header> headers);
+
+        /** Returns true if a letter has been replayed, and has not reached its step. */
+        boolean areWaiting();
+    }
+
+    /** Returns the dead letters of the applications with these internal topics. */
+    public static Letters letters(LogClient logClient, Set<String> internalTopics) {
+        return new LetterAddresses(logClient, internalTopics);
+    }
+
+    /** Returns the topics to which steps write letters that can return. */
+    public List<String> letterTopics() {
+        return LetterTopicNames.in(definitions(), id);
     }
 
     // ---------------------------------------------------------------- migrations

@@ -6,6 +6,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.CompactedTopic;
+import io.splashdam.streams.engine.log.LetterTopicNames;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
@@ -38,6 +39,7 @@ final class ReplayTopic {
 
     private final String name;
     private final LogClient logClient;
+    private final LetterTopicNames letterTopics;
     private @Nullable String createdId;
 
     /** Brokers log each refusal, so the request is not repeated. */
@@ -54,15 +56,20 @@ final class ReplayTopic {
     }
 
     ReplayTopic(String applicationId, LogClient logClient) {
+        this.letterTopics = new LetterTopicNames(logClient, applicationId);
         this.name = applicationId + LetterHeaders.TOPIC_SUFFIX;
         this.logClient = logClient;
     }
 
-    /** Creates the topic for the first dead letter. Returns its id, or an empty text if that is not allowed. */
-    String create() {
+    /**
+     * Creates the topic for the first dead letter. Returns its id, or an empty text if that is not allowed.
+     *
+     * @param letterTopic receives the letter
+     */
+    String create(String letterTopic) {
         try {
             if (createdId == null) {
-                logClient.createTopicIfAbsent(name, 1, Map.of("cleanup.policy", "compact"));
+                logClient.createTopicIfAbsent(name, 1, LetterHeaders.TOPIC_SETTINGS);
                 createdId = logClient.topicId(name);
                 isDenied = false;
             }
@@ -72,6 +79,9 @@ final class ReplayTopic {
             }
             log.warn("Dead letters cannot be replayed without topic {}: {}", name, e.getMessage());
             createdId = "";
+        }
+        if (!createdId.isEmpty()) {
+            letterTopics.add(letterTopic);
         }
         return createdId;
     }

@@ -3,6 +3,7 @@ package io.splashdam.streams.engine.runtime;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.broker.supervision.RepeatLog;
 import io.splashdam.state.changelog.ChangelogReader;
+import io.splashdam.streams.engine.log.LetterTopicNames;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.ReplayTarget.Cursor;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -43,6 +45,7 @@ final class Replays {
     private static final long POLL_MS = 2_000;
 
     private final LogClient logClient;
+    private final LetterTopicNames letterTopics;
     private List<ReplayTarget> targets = List.of();
     private @Nullable Executor background;
     private Runnable wakeup = () -> {};
@@ -59,7 +62,8 @@ final class Replays {
     /** @param isComplete false if a topic could not be read */
     private record Response(Map<Cursor, Page> pages, boolean isComplete) {}
 
-    Replays(LogClient logClient) {
+    Replays(LogClient logClient, String applicationId) {
+        this.letterTopics = new LetterTopicNames(logClient, applicationId);
         this.logClient = logClient;
     }
 
@@ -87,6 +91,7 @@ final class Replays {
     }
 
     private void beginRequest(Executor reader) {
+        targets.stream().map(ReplayTarget::letterTopic).filter(Objects::nonNull).forEach(letterTopics::add);
         Set<Cursor> cursors = targets.stream().map(ReplayTarget::cursor).collect(Collectors.toSet());
         request = CompletableFuture.supplyAsync(() -> readAll(cursors), reader);
         var _ = request.thenAccept(response -> {

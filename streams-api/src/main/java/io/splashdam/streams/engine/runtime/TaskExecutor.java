@@ -77,7 +77,7 @@ final class TaskExecutor {
         this.timeSlice = registry.timeSlice();
         this.dispatcher = registry.dispatcher();
         this.deferred = new DeferredWork(timeSlice);
-        this.replays = new Replays(logClient);
+        this.replays = new Replays(logClient, config.applicationId());
         this.letters = registry.returnedLetters();
         this.idlePartitions = registry.order().sourcesThatMeetBehindHolders().stream()
                 .map(sources ->

@@ -184,7 +184,7 @@ final class LetterWriter {
 
     private ProducerRecord<byte[], byte[]> withEntry(ProducerRecord<byte[], byte[]> letter, LetterEntry entry) {
         String topic = environment.applicationId() + LetterHeaders.TOPIC_SUFFIX;
-        String id = Objects.requireNonNull(environment.replayTopicId()).get();
+        String id = Objects.requireNonNull(environment.replayTopicId()).apply(letter.topic());
         if (id.isEmpty()) {
             return withObstacle(
                     letter, "The application was not allowed to create topic " + topic + ". Recalculate instead.");

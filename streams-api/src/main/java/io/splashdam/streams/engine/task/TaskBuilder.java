@@ -88,7 +88,7 @@ public final class TaskBuilder {
      *     the log
      * @param logTopic returns the name of a topic in the log for its name in the topology
      * @param topicId returns the id of a topic of the log, or an empty string if it is unknown
-     * @param replayTopicId creates the topic that takes dead letters back, and returns its id, or an empty string if that is not
+     * @param replayTopicId creates the topic that takes the dead letters of a topic back, and returns its id, or an empty string if that is not
      *     allowed. Null if the application takes no letters back
      * @param hashedPartitions returns the number of partitions of a repartition topic; 0 for other topics, and if the
      *     producer has a partitioner of the application
@@ -111,7 +111,7 @@ public final class TaskBuilder {
             @Nullable LocalPartitions localPartitions,
             UnaryOperator<String> logTopic,
             UnaryOperator<String> topicId,
-            @Nullable Supplier<String> replayTopicId,
+            @Nullable UnaryOperator<String> replayTopicId,
             ToIntFunction<String> hashedPartitions,
             Function<String, String> changelogTopic,
             Function<String, @Nullable SharedStore> shared,

@@ -1,4 +1,4 @@
-package io.splashdam.pipeline;
+package io.splashdam.broker.process;
 
 import java.util.Map;
 import java.util.Set;
@@ -8,7 +8,7 @@ import org.apache.kafka.server.policy.CreateTopicPolicy;
 
 /** Runs in Apache Kafka's controller. It caps the retention of all topics, and permits few settings unless a name begins with "capped". */
 public final class CompanyPolicy implements CreateTopicPolicy, AlterConfigPolicy {
-    static final long MAX_RETENTION_MS = 30 * 86_400_000L;
+    public static final long MAX_RETENTION_MS = 30 * 86_400_000L;
 
     private static final Set<String> PERMITTED = Set.of("cleanup.policy", "retention.ms");
 

@@ -1,0 +1,86 @@
+package io.splashdam.pipeline.internal.savepoint;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.splashdam.broker.console.LetterLedger;
+import io.splashdam.broker.failure.FormatVersion;
+import io.splashdam.pipeline.PipelineException;
+import io.splashdam.pipeline.PipelineException.Reason;
+import io.splashdam.pipeline.internal.reset.Cluster;
+import io.splashdam.pipeline.internal.task.TopicScan;
+import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads from the {@link LetterLedger} which letters of a topic have been replayed or dismissed. Used by one thread. */
+final class HandledLetters {
+    private final Cluster cluster;
+    private final String pipelineId;
+    private final String topic;
+    private final String topicId;
+
+    /** Is read for the first question, so that a pipeline without letters needs no permission for the ledger. */
+    private @Nullable Map<String, BitSet> blocks;
+
+    HandledLetters(Cluster cluster, String pipelineId, String topic) {
+        this.cluster = cluster;
+        this.pipelineId = pipelineId;
+        this.topic = topic;
+        this.topicId = cluster.logClient().topicId(topic);
+    }
+
+    boolean contains(int partition, long offset) {
+        if (blocks == null) {
+            blocks = read();
+        }
+        BitSet bits = blocks.get(LetterLedger.key(topicId, partition, offset));
+        return bits != null && bits.get(LetterLedger.bit(offset));
+    }
+
+    private Map<String, BitSet> read() {
+        Map<String, String> settings = cluster.logClient().topicSettings(topic);
+        if (!settings.containsKey("cleanup.policy")) {
+            throw denied("DESCRIBE_CONFIGS on topic " + topic);
+        }
+        String ledger = LogClient.isOfSplashdam(settings) ? LetterLedger.TOPIC : pipelineId + LetterLedger.SUFFIX;
+        try {
+            return read(ledger);
+        } catch (LogAccessFailure e) {
+            throw e.getCause() instanceof AuthorizationException ? denied("READ on topic " + ledger) : e;
+        }
+    }
+
+    private Map<String, BitSet> read(String ledger) {
+        Map<String, BitSet> found = new HashMap<>();
+        if (cluster.logClient().partitionCount(ledger) < 0) {
+            return found;
+        }
+        new TopicScan(cluster.logClient(), ledger).read(_ -> 0, cluster.ends(ledger), (_, _, row) -> {
+            byte[] key = row.keyBytes();
+            byte[] value = row.valueBytes();
+            if (key == null || value == null) {
+                return;
+            }
+            String name = new String(key, UTF_8);
+            if (name.equals(FormatVersion.KEY)) {
+                FormatVersion.HANDLED_DEAD_LETTERS.check(
+                        "topic " + ledger,
+                        new String(value, UTF_8),
+                        text -> new PipelineException(Reason.FAILED, text));
+            } else if (name.startsWith(topicId)) {
+                found.put(name, BitSet.valueOf(value));
+            }
+        });
+        return found;
+    }
+
+    private PipelineException denied(String permission) {
+        return new PipelineException(
+                Reason.FAILED,
+                "a savepoint must know which dead letters of " + topic + " are open; allow " + permission);
+    }
+}
