@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.process.CompanyPolicy;
 import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.KafkaProcess;
@@ -24,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.serialization.Serializer;
-import org.example.audit.AuditStage;
 import org.example.fraud.FraudApplication.Card;
 import org.example.fraud.FraudApplication.Payment;
 import org.example.fraud.FraudApplication.Spent;
@@ -35,16 +35,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Takes two processes of the service on Apache Kafka through deploys, a rollback, a kill and a bad record, under load from librdkafka. */
+/**
+ * Takes two processes of the service through deploys, a rollback, a kill, and a bad record with its replay. They run on Apache Kafka
+ * with a {@link CompanyPolicy}, under load from librdkafka.
+ */
 @Tag("soak")
 @Timeout(1800)
 @DisabledOnOs(OS.WINDOWS)
 class RollingDeploysIT {
     private static final String PYTHON = "/usr/bin/python3";
+    private static final String LETTERS = "fraud-dead-letters";
+    private static final int DEPLOYS = 5;
     private static final int CARDS = 40;
     private static final int OWNERS = 25;
     private static final long PAYMENT_INTERVAL_MS = 10;
@@ -57,15 +63,26 @@ class RollingDeploysIT {
     private List<String> settings;
     private JdbcClient database;
 
-    @TempDir
+    /** Has the logs of the processes. */
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
+
+    private enum Version {
+        SAMPLE,
+        WITH_STAGE,
+        CORRECTED
+    }
 
     @Test
     void eachRowIsExact() throws Exception {
         if (new ProcessBuilder(PYTHON, "-c", "import confluent_kafka").start().waitFor() != 0) {
             Programs.missing("confluent_kafka for " + PYTHON);
         }
-        String bootstrap = open(KafkaProcess.start(directory)).bootstrap();
+        String bootstrap = open(KafkaProcess.startWith(
+                        CompanyPolicy.class,
+                        directory,
+                        "create.topic.policy.class.name=" + CompanyPolicy.class.getName()))
+                .bootstrap();
         String registry = open(Splashdam.inMemory(Map.of("schemas.listener", "127.0.0.1:0")))
                 .schemaRegistryUrl();
         settings = List.of(
@@ -87,14 +104,14 @@ class RollingDeploysIT {
         for (int card = 0; card < CARDS; card++) {
             write(input, "cards", card, cards.serialize("cards", new Card(owner(card), "NO")));
         }
-        start(0, false);
-        start(1, false);
+        start(0, Version.SAMPLE);
+        start(1, Version.SAMPLE);
 
         try (var load = Executors.newSingleThreadScheduledExecutor()) {
             Serializer<Payment> payments = serializer(Payment.class, registry);
             var _ = load.scheduleWithFixedDelay(
                     () -> pay(input, payments), 0, PAYMENT_INTERVAL_MS, TimeUnit.MILLISECONDS);
-            walk(input);
+            walk(input, payments);
         }
         input.close();
 
@@ -103,56 +120,90 @@ class RollingDeploysIT {
         await().atMost(Service.LIMIT).untilAsserted(() -> assertThat(rows()).isEqualTo(expected));
     }
 
-    private void walk(PrintStream input) throws Exception {
-        boolean hasAudit = false;
-        for (int deploy = 0; deploy < Soak.size(5, 2); deploy++) {
-            awaitProgress();
-            hasAudit = !hasAudit;
-            replace(0, hasAudit);
-            pods[0].awaitPage("health", "\"state\":\"WAITING\"", "\"status\":\"UP\"");
-            awaitProgress();
-            replace(1, hasAudit);
+    private void walk(PrintStream input, Serializer<Payment> payments) throws Exception {
+        // An odd number of deploys ends with the further stage.
+        for (int deploy = 0; deploy < (Soak.size(DEPLOYS) | 1); deploy++) {
+            Version next = deploy % 2 == 0 ? Version.WITH_STAGE : Version.SAMPLE;
+            startRollout(next);
+            replace(1, next);
         }
 
         // A rollback in the middle of a rollout.
-        awaitProgress();
-        replace(0, !hasAudit);
-        replace(0, hasAudit);
+        startRollout(Version.SAMPLE);
+        replace(0, Version.WITH_STAGE);
 
         awaitProgress();
         pods[1].close();
         awaitProgress();
-        start(1, hasAudit);
+        start(1, Version.WITH_STAGE);
 
         write(input, "payments", 0, "not Avro".getBytes(UTF_8));
-        for (Service pod : pods) {
-            pod.awaitPage("health", "\"status\":\"PAUSED\"", "\"part\":\"app.abroad\"");
-        }
-        List<String> skip = command(hasAudit, "resume", "--skip", "--console", consoles[0]);
-        Process resume = new ProcessBuilder(skip).redirectErrorStream(true).start();
-        opened.add(resume::destroyForcibly);
-        String output = new String(resume.getInputStream().readAllBytes(), UTF_8);
-        assertThat(resume.waitFor()).as(output).isZero();
+        skipPausedRecord("Topic payments", "cannot be read");
+        assertThat(execute("dead-letters", "--dismiss", LETTERS, "--execute", "--console", consoles[1]))
+                .contains("dismissed 1 dead letter");
+
+        write(input, "payments", 0, payments.serialize("payments", new Payment(OtherVersion.LARGE_CENTS, "BR")));
+        skipPausedRecord("integer overflow", "with key '" + owner(0) + "', from topic payments");
+        replace(0, Version.CORRECTED);
+        pods[0].awaitPage("health", "2 versions of the code");
+        replace(1, Version.CORRECTED);
+        awaitProgress();
+        assertThat(execute("dead-letters", "--replay", LETTERS, "--execute")).contains("replayed 1 dead letter");
+        expected.merge(owner(0), OtherVersion.LARGE_CENTS, Long::sum);
         awaitProgress();
     }
 
-    private void replace(int pod, boolean hasAudit) throws Exception {
-        pods[pod].stop();
-        start(pod, hasAudit);
+    /** Replaces the first process with a version that has other stages. The second one then works alone. */
+    private void startRollout(Version next) throws Exception {
+        awaitProgress();
+        replace(0, next);
+        pods[0].awaitPage("health", "\"state\":\"WAITING\"", "\"status\":\"UP\"");
+        awaitProgress();
     }
 
-    private void start(int pod, boolean hasAudit) throws Exception {
+    private void skipPausedRecord(String... reason) throws Exception {
+        for (Service pod : pods) {
+            pod.awaitPage("health", "\"status\":\"PAUSED\"", "\"part\":\"app.abroad\"");
+            pod.awaitPage("health", reason);
+        }
+        execute("resume", "--skip", "--console", consoles[0]);
+        for (Service pod : pods) {
+            pod.awaitStatus("UP");
+        }
+        awaitProgress();
+    }
+
+    private String execute(String... arguments) throws Exception {
+        Process command = new ProcessBuilder(command(Version.CORRECTED, arguments))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        opened.add(command::destroyForcibly);
+        String output = new String(command.getInputStream().readAllBytes(), UTF_8);
+        assertThat(command.waitFor()).as(output).isZero();
+        return output;
+    }
+
+    private void replace(int pod, Version version) throws Exception {
+        pods[pod].stop();
+        start(pod, version);
+    }
+
+    private void start(int pod, Version version) throws Exception {
         consoles[pod] = FreePorts.nextAddress();
-        List<String> command = command(hasAudit, "--splashdam.console=" + consoles[pod]);
+        List<String> command = command(version, "--splashdam.console=" + consoles[pod]);
         pods[pod] = open(Service.start(directory.resolve("pod-" + pod), command));
     }
 
-    private List<String> command(boolean hasAudit, String... arguments) {
+    private List<String> command(Version version, String... arguments) {
         List<String> command = new ArrayList<>(JavaCommand.of(FraudApplication.class.getName()));
         command.addAll(List.of(arguments));
         command.addAll(settings);
-        if (hasAudit) {
-            command.add("--spring.main.sources=" + AuditStage.class.getName());
+        if (version != Version.SAMPLE) {
+            command.add("--spring.main.sources=" + OtherVersion.class.getName());
+        }
+        if (version == Version.CORRECTED) {
+            command.add("--" + OtherVersion.CORRECTED + "=true");
         }
         return command;
     }

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.core.ThrowingRunnable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the service in a process, and reads its Actuator. */
 record Service(Process process, int port, Path log) implements AutoCloseable {
@@ -43,12 +45,23 @@ record Service(Process process, int port, Path log) implements AutoCloseable {
     }
 
     void awaitPage(String endpoint, String... texts) {
+        awaitThat(() -> assertThat(page(endpoint)).contains(texts));
+    }
+
+    /** Waits for the status of the whole application. */
+    void awaitStatus(String status) {
+        awaitThat(() -> assertThat(
+                        new JsonMapper().readTree(page("health")).path("status").asString())
+                .isEqualTo(status));
+    }
+
+    private void awaitThat(ThrowingRunnable assertion) {
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofMillis(250))
                 .failFast(() ->
                         assertThat(process.isAlive()).as(Files.readString(log)).isTrue())
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .untilAsserted(() -> assertThat(page(endpoint)).contains(texts));
+                .untilAsserted(assertion);
     }
 
     private String page(String endpoint) throws IOException, InterruptedException {
