@@ -3,6 +3,7 @@ package io.splashdam.streams.http;
 import static io.splashdam.broker.access.SecurityFixtures.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Broker;
 import io.splashdam.broker.Splashdam;
@@ -13,9 +14,12 @@ import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.plan.ExchangeMode;
+import io.splashdam.streams.errors.InvalidStateStoreException;
+import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -176,6 +180,49 @@ class SecuredHttpIT {
             assertThat(app.awaitCaughtUp(Duration.ofSeconds(60))).isTrue();
             assertOnlyAdmits("http://" + server + "/stores/counts/" + id, "alice", "monitor");
         }
+    }
+
+    @Test
+    void aQueryInJavaLogsInAtTheOtherInstance(@TempDir Path state) throws Exception {
+        SecurityFixtures.addAcls(
+                Broker.of(splashdam),
+                "ALLOW app ALL TOPIC peers-*",
+                "ALLOW app ALL GROUP peers",
+                "ALLOW app ALL TRANSACTIONAL_ID peers-*",
+                "ALLOW alice READ GROUP peers");
+        splashdam.client().createTopicIfAbsent("peers-rows", 2, Map.of());
+        List<String> keys = List.of("a", "b", "c", "d", "e", "f");
+        try (var writer = TopicWriter.of(splashdam, "peers-rows", Serdes.String(), Serdes.String())) {
+            keys.forEach(key -> writer.write(key, "row").join());
+        }
+        try (var withLogin = peer(state.resolve("1"), "alice");
+                var _ = StateServer.start(withLogin, "0");
+                var without = peer(state.resolve("2"), "");
+                var _ = StateServer.start(without, "0")) {
+            withLogin.start();
+            without.start();
+
+            await().atMost(Duration.ofSeconds(60))
+                    .ignoreException(InvalidStateStoreException.class)
+                    .untilAsserted(() -> {
+                        assertThatThrownBy(() -> keys.forEach(without.<String, String>store("rows")::get))
+                                .hasMessageContainingAll("status 401", "state.server.peer.user");
+                        assertThat(keys)
+                                .map(withLogin.<String, String>store("rows")::get)
+                                .containsOnly("row");
+                    });
+        }
+    }
+
+    private static KafkaStreams peer(Path state, String user) {
+        var builder = new StreamsBuilder();
+        builder.table("peers-rows", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("rows"));
+        var config = StreamsConfig.of("peers")
+                .with("state.dir", state)
+                .with("heartbeat.interval.ms", 100)
+                .with("state.server.peer.user", user)
+                .with("state.server.peer.password", PASSWORD);
+        return new KafkaStreams(builder.build(), config, remote);
     }
 
     private static void assertOnlyAdmits(String url, String allowed, String denied) throws Exception {

@@ -59,7 +59,7 @@ public final class AppQueries {
             throw new IllegalArgumentException("Expected store " + name + " to have the kind " + kind + ", but it has "
                     + spec.shape().kind() + "; use store, windowStore or sessionStore according to its kind");
         }
-        return store.partitions(config.applicationId(), spec);
+        return store.partitions(new Peers(config), spec);
     }
 
     /** Returns a store of any kind with its codecs, like {@link #store}. */

@@ -65,18 +65,18 @@ public record AskedStore(
     }
 
     /** Returns the partitions of this instance. A single key is also looked up in the other instances. */
-    ProvidedStores partitions(String applicationId, StoreSpec spec) {
+    ProvidedStores partitions(Peers peers, StoreSpec spec) {
         return new ProvidedStores(
                 () -> IntStream.range(0, owner.partitions())
                         .filter(owner::has)
                         .mapToObj(partition -> view(spec, partition))
                         .toList(),
-                wanted -> viewsOf(bytesOf(wanted), applicationId, spec),
+                wanted -> viewsOf(bytesOf(wanted), peers, spec),
                 ValueForm.PLAIN,
                 level);
     }
 
-    private List<StateStore> viewsOf(byte[] wanted, String applicationId, StoreSpec spec) {
+    private List<StateStore> viewsOf(byte[] wanted, Peers peers, StoreSpec spec) {
         List<StateStore> views = new ArrayList<>();
         Map<Optional<String>, List<Integer>> byServer = new LinkedHashMap<>();
         for (int partition : partitionsOf(wanted)) {
@@ -90,7 +90,7 @@ public record AskedStore(
         byServer.forEach((server, partitions) -> views.add(view(
                 spec,
                 new RemoteKey(
-                        applicationId,
+                        peers,
                         spec,
                         wanted,
                         server.orElse(null),

@@ -9,7 +9,6 @@ import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.stores.SharedStore;
 import io.splashdam.streams.errors.InvalidStateStoreException;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -21,15 +20,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stands for the partitions of another instance in the query for one key. It copies the entries of that key over HTTP, and runs the
  * query on the copy. Owned by the thread of the query.
- *
- * <p>It sends no login. Each member of the group can announce an address, and would learn the password of the application.
  */
 final class RemoteKey implements SharedStore {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final long CACHE_BYTES = 64 << 20;
     private static final int UNAVAILABLE = 503;
 
-    private final String applicationId;
+    private final Peers peers;
     private final StoreSpec spec;
     private final byte[] key;
     private final @Nullable String server;
@@ -47,13 +44,13 @@ final class RemoteKey implements SharedStore {
      * @param isRequired false to leave the instance out if it never answers others, because the key is not expected there
      */
     RemoteKey(
-            String applicationId,
+            Peers peers,
             StoreSpec spec,
             byte[] key,
             @Nullable String server,
             List<Integer> partitions,
             boolean isRequired) {
-        this.applicationId = applicationId;
+        this.peers = peers;
         this.spec = spec;
         this.key = key;
         this.server = server;
@@ -93,7 +90,7 @@ final class RemoteKey implements SharedStore {
             return leaveOut(
                     "it belongs to an instance without an address; start all instances with --http or a StateServer");
         }
-        HttpResponse<String> response = send(address(searched, next));
+        HttpResponse<String> response = send(peers.request(server, page(searched, next)));
         if (response.statusCode() == UNAVAILABLE) {
             throw failure("its instance at " + server + " is not ready; repeat the query");
         }
@@ -101,19 +98,19 @@ final class RemoteKey implements SharedStore {
         return page != null
                 ? page
                 : leaveOut("its instance at " + server + " answers with status " + response.statusCode()
-                        + "; query that instance, or give it a StateServer that needs no login");
+                        + "; query that instance, or set state.server.peer.user and its password");
     }
 
-    private URI address(List<Integer> searched, byte @Nullable [] next) {
-        return URI.create("http://" + server + "/applications/" + applicationId + "/stores/" + spec.name() + "?stored="
+    private String page(List<Integer> searched, byte @Nullable [] next) {
+        return "/stores/" + spec.name() + "?stored="
                 + StoredEntries.encode(key)
                 + "&partitions=" + searched.stream().map(String::valueOf).collect(Collectors.joining(","))
-                + (next == null ? "" : "&next=" + StoredEntries.encode(next)));
+                + (next == null ? "" : "&next=" + StoredEntries.encode(next));
     }
 
-    private HttpResponse<String> send(URI address) {
+    private HttpResponse<String> send(HttpRequest.Builder request) {
         try {
-            return Client.INSTANCE.send(HttpRequest.newBuilder(address), TIMEOUT, HttpResponse.BodyHandlers.ofString());
+            return Client.INSTANCE.send(request, TIMEOUT, HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw failure("its instance at " + server + " does not respond (" + e + "); repeat the query");
         } catch (InterruptedException e) {

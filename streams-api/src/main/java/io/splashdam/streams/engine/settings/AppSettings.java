@@ -38,6 +38,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.types.Password;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -181,6 +182,11 @@ public final class AppSettings {
     /** Returns a defined setting of the type {@code STRING} that has a default. */
     public String text(String key) {
         return (String) Objects.requireNonNull(values.get(key), key);
+    }
+
+    /** Returns a defined setting of the type {@code PASSWORD}, or an empty text. */
+    public String secret(String key) {
+        return values.get(key) instanceof Password password ? password.value() : "";
     }
 
     /** Returns a defined setting of the type {@code LIST}. */

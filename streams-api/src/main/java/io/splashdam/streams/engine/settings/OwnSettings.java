@@ -102,6 +102,10 @@ final class OwnSettings extends SettingTable {
                         "Further [host names](../operating/security.md#http-endpoints) under which clients may reach the HTTP ports.");
         define("state.server.login.required", Type.BOOLEAN, true)
                 .means("If false, queries over HTTP need no login although the broker has users.");
+        define("state.server.peer.user", Type.STRING, "")
+                .means(
+                        "The user with which a query in Java [asks other instances](../guides/queries.md) that require a login.");
+        define("state.server.peer.password", Type.PASSWORD, null).means("The password of that user.");
         define("tasks.follow.threads", Type.BOOLEAN, false)
                 .means(
                         "With one thread on a single embedded node, new state behind a repartitioning gets [one task](../operating/scaling.md#threads),"
