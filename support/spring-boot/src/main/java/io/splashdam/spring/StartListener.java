@@ -14,6 +14,9 @@ final class StartListener implements ApplicationListener<ApplicationEnvironmentP
     private static final Map<String, Object> DEFAULTS = Map.of(
             // Each of Kafka's clients logs more than a hundred lines at the level INFO.
             "logging.level.org.apache.kafka", "warn",
+            // While a killed process has an open transaction, this class warns about each offset several times a
+            // second.
+            "logging.level.org.apache.kafka.clients.admin.internals.ListConsumerGroupOffsetsHandler", "error",
             // Actuator would leave out a status that is not in this list.
             "management.endpoint.health.status.order", "down,out-of-service,paused,up,unknown");
 

@@ -13,6 +13,7 @@ import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.broker.process.Programs;
 import io.splashdam.broker.process.Soak;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.serialization.Serializer;
@@ -51,6 +53,7 @@ class RollingDeploysIT {
     private static final String PYTHON = "/usr/bin/python3";
     private static final String LETTERS = "fraud-dead-letters";
     private static final int DEPLOYS = 5;
+    private static final int MAX_WARNINGS = 50;
     private static final int CARDS = 40;
     private static final int OWNERS = 25;
     private static final long PAYMENT_INTERVAL_MS = 10;
@@ -118,6 +121,13 @@ class RollingDeploysIT {
         assertThat(producer.waitFor()).isZero();
         assertThat(expected).hasSize(OWNERS);
         await().atMost(Service.LIMIT).untilAsserted(() -> assertThat(rows()).isEqualTo(expected));
+        try (Stream<Path> files = Files.walk(directory, 2)) {
+            assertThat(files.filter(file -> file.toString().matches(".*/pod-./\\d+[.]log")))
+                    .isNotEmpty()
+                    .allSatisfy(log -> assertThat(Files.readAllLines(log))
+                            .filteredOn(line -> line.contains(" WARN "))
+                            .hasSizeLessThan(MAX_WARNINGS));
+        }
     }
 
     private void walk(PrintStream input, Serializer<Payment> payments) throws Exception {
