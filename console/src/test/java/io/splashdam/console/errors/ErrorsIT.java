@@ -21,6 +21,7 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Held;
+import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Named;
 import io.splashdam.streams.kstream.Repartitioned;
@@ -180,6 +181,23 @@ class ErrorsIT {
     }
 
     @Test
+    void aSingleLetterShowsItsHttpStatusInTheBrowser() {
+        Browser.require();
+        Records.append(
+                node,
+                "dead",
+                0,
+                "k",
+                "v",
+                "__connect.errors.exception.message=https://shop.example answered 422 no stock");
+        select(api, 1);
+
+        try (Browser browser = Browser.open(api.console(), "errors")) {
+            browser.see("answered 422");
+        }
+    }
+
+    @Test
     void aRecordThatAnOperatorHasChangedIsNotAppendedToItsTopic() {
         Records.append(node, "orders", 1, "a", "original");
         letter("a", 0);
@@ -275,7 +293,17 @@ class ErrorsIT {
                 .toStream()
                 .mapValues(ErrorsIT::parse));
 
-        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("update of a table");
+        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("update of a table", "Recalculate instead");
+    }
+
+    @Test
+    void theFunctionOfAJoinOfStreamsIsNotReplayed() {
+        failAfter(orders -> orders.join(
+                orders.filter((key, value) -> true),
+                (left, right) -> parse(left),
+                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofMinutes(1))));
+
+        assertThat(api.post(REPLAY, select(api, 1)).error(409)).contains("keeps its records", "Recalculate instead");
     }
 
     @Test

@@ -115,6 +115,25 @@ class SchemasIT {
         }
     }
 
+    @Test
+    void theBrowserFindsAWindowedKeyAndRefusesToRepublishItsText() {
+        Browser.require();
+        startWithRegistry(Map.of());
+        append("orders", 0, null, order("orders-value", SchemaType.AVRO, RIGA));
+        append("other", 0, join("ann".getBytes(UTF_8), "0000019cadfd8500"), "text".getBytes(UTF_8));
+        append("other", 0, join("bob".getBytes(UTF_8), "0000019cadfd8500"), "text".getBytes(UTF_8));
+
+        try (Browser browser = Browser.open(api.console(), "topics/other?partition=0&offset=0")) {
+            String key = "ann@2026-03-02T09:59:58.976Z";
+            browser.see(key, "aside");
+            browser.click("Republish…").run("await page.fill('dialog input', 'orders')");
+            browser.click("Republish").see("orders-value", "dialog [role=alert]");
+            browser.run("await page.keyboard.press('Escape')");
+            browser.run("await page.fill('#where', '" + key + "'); await page.press('#where', 'Enter')");
+            browser.see("1 match in 2 messages");
+        }
+    }
+
     /** An overloaded machine may exceed the time that the console waits for its registry, which it reports as a gap. */
     private JsonNode search(String topic, String where) {
         return await().atMost(Duration.ofSeconds(60))
