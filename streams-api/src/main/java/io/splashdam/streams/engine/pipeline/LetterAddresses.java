@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -125,6 +126,6 @@ final class LetterAddresses implements StoredApplication.Letters {
                         last.set(Cursor.parse(step, new String(value, at, length, UTF_8)));
                     }
                 });
-        return last.get();
+        return Objects.requireNonNull(last.get());
     }
 }
