@@ -79,7 +79,8 @@ final class OwnSettings extends SettingTable {
                                 + " before it overtakes their records, which can then be late. With -1 there is no limit.");
         define("state.changes", Type.STRING, Profile.isKafkaStreams() ? "warn" : "fail", ValidString.in("fail", "warn"))
                 .means(
-                        "What happens if a [changed topology](../guides/changes.md) would lose or mix state: `fail`"
+                        "What happens if a [changed topology](../guides/changes.md) would lose or mix state, or if"
+                                + " [a capped retention](../operating/retention.md#clusters-with-a-policy) has deleted some: `fail`"
                                 + " refuses the start, and `warn` logs the differences. The jar that replaces Kafka Streams warns.");
         define("state.changes.allow", Type.LIST, "")
                 .means("Allows stores to start empty, to be given up, or to keep their data despite a change. A refused"
@@ -102,6 +103,10 @@ final class OwnSettings extends SettingTable {
                         "Further [host names](../operating/security.md#http-endpoints) under which clients may reach the HTTP ports.");
         define("state.server.login.required", Type.BOOLEAN, true)
                 .means("If false, queries over HTTP need no login although the broker has users.");
+        define("state.server.peer.user", Type.STRING, "")
+                .means(
+                        "The user with which a query in Java [asks other instances](../guides/queries.md) that require a login.");
+        define("state.server.peer.password", Type.PASSWORD, null).means("The password of that user.");
         define("tasks.follow.threads", Type.BOOLEAN, false)
                 .means(
                         "With one thread on a single embedded node, new state behind a repartitioning gets [one task](../operating/scaling.md#threads),"
