@@ -11,13 +11,18 @@ import io.splashdam.pipeline.internal.reset.SavedStateFixture;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A source gives the version {@code 1.0} the key {@code 1}, but a field of another file keeps that text. */
 class ChangedKeysIT extends SavedStateFixture {
@@ -85,6 +90,33 @@ class ChangedKeysIT extends SavedStateFixture {
     void quotedKeysJoinByForeignKey() throws Exception {
         assertThat(results(files(QUOTED, ChangedKeysIT::joinByForeignKey)))
                 .containsExactly("a:first", "b:second", "c:third");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void twoStreamsJoinWhicheverIsEarlier(int delayMs) throws Exception {
+        PipelineBuilder definition = files(RELEASES, builder -> joinStreams(builder, delayMs));
+
+        assertThat(results(definition.topic("releases", 1).topic("installs", 1)))
+                .containsExactly("1.0=a:first", "1.5=b:second", "2.0=c:third");
+    }
+
+    @Test
+    void aStreamInAnotherTaskStopsTheJoin() throws Exception {
+        PipelineBuilder definition = withTasks(files(RELEASES, builder -> joinStreams(builder, 1)));
+
+        assertThatThrownBy(() -> results(definition)).hasMessageContainingAll("topic releases", "in quotes");
+    }
+
+    private static KStream<String, String> joinStreams(StreamsBuilder builder, int delayMs) {
+        Instant noon = Instant.parse("2026-03-02T12:00:00Z");
+        return builder.stream("installs", Consumed.of(Install.class).withEventTime(_ -> noon.plusMillis(delayMs)))
+                .selectKey((id, install) -> install.version())
+                .join(
+                        builder.stream("releases", Consumed.of(Release.class).withEventTime(_ -> noon)),
+                        ChangedKeysIT::describe,
+                        JoinWindows.ofTimeDifferenceAndGrace(Duration.ofHours(1), Duration.ofHours(1)))
+                .mapValues((version, text) -> version + "=" + text);
     }
 
     private static KStream<String, String> lookUp(StreamsBuilder builder) {

@@ -345,7 +345,12 @@ public final class TopologyOutline {
                     && !changesKeys(node)
                     && byNode.putIfAbsent(node.name(), topic) == null) {
                 OperatorKind kind = node.operator().kind();
-                if (kind == OperatorKind.TABLE_SOURCE || kind == OperatorKind.DERIVED_TABLE || kind.isAggregation()) {
+                // The first node of a join of streams stores its side, and the second one reads the other side.
+                boolean isBuffer = kind == OperatorKind.STREAM_JOIN && !OperatorKind.STREAM_JOIN.is(from);
+                if (isBuffer
+                        || kind == OperatorKind.TABLE_SOURCE
+                        || kind == OperatorKind.DERIVED_TABLE
+                        || kind.isAggregation()) {
                     node.stores().forEach(store -> byStore.putIfAbsent(store, topic));
                 }
                 followKeys(subTopology, node, topic, byNode, byStore);

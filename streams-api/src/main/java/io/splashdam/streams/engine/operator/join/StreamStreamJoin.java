@@ -6,6 +6,7 @@ import io.splashdam.state.index.SlotList;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.metrics.OperatorMeter;
+import io.splashdam.streams.engine.operator.ChangedKeys;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.JoinMatches;
@@ -61,6 +62,8 @@ public final class StreamStreamJoin implements Operator {
 
     private final Codec<?> valueSerde;
     private final StoreValues otherValues;
+    private final ChangedKeys changedKeys;
+    private final boolean getsAllKeys;
     private final long beforeMs;
     private final long afterMs;
     private final boolean isExact;
@@ -147,6 +150,8 @@ public final class StreamStreamJoin implements Operator {
         this.otherValues = new StoreValues(
                 context.store(plan.other().store()),
                 context.valueCodec(plan.other().store(), plan.other().valueSerde()));
+        this.changedKeys = new ChangedKeys(context, List.of(plan.other().store()));
+        this.getsAllKeys = context.getsAllKeys();
         others.keepIndex(plan.windows().size());
         if (plan.waiting() != null && plan.isLeft()) {
             taskProgress.keepTime(plan.waiting(), time::streamTimeMs, time::advance);
@@ -255,6 +260,7 @@ public final class StreamStreamJoin implements Operator {
 
     @Override
     public void flush() {
+        changedKeys.forgetAnswers();
         matches.onTime(taskProgress.streamTimeMs());
         if (taskProgress.usesWatermarks()) {
             others.storeStreamTime();
@@ -266,15 +272,13 @@ public final class StreamStreamJoin implements Operator {
         if (waiting != null && !taskProgress.usesWatermarks() && timestampMs >= time.streamTimeMs()) {
             releaseWaiting(waiting, in);
         }
-        Field otherKey = in.key().serialized(otherKeySerde, key);
-        found.clear();
-        others.find(
-                otherKey.bytes(),
-                otherKey.at(),
-                otherKey.length(),
-                Math.max(0L, timestampMs - beforeMs),
-                Math.max(0L, timestampMs + afterMs),
-                found);
+        Field otherKey = find(in.key(), timestampMs);
+        Row joined = in;
+        if (found.count() == 0 && changedKeys.otherForm(in.key()) instanceof String otherForm) {
+            otherKey = findOtherForm(in, otherForm);
+            // A result has the key of the left side, whichever side arrives last.
+            joined = plan.isLeft() ? in : in.with(Field.of(otherForm), in.value());
+        }
         RawStore entries = others.entries();
         entries.load();
         boolean hasMatched = false;
@@ -288,7 +292,7 @@ public final class StreamStreamJoin implements Operator {
                         && wasReleased(in, found.timeMs(i))) {
                     time.onReleasedPartner(found.timeMs(i));
                 }
-                emit(in, otherValues.get(slot), Math.max(timestampMs, found.timeMs(i)));
+                emit(joined, otherValues.get(slot), Math.max(timestampMs, found.timeMs(i)));
             }
         }
         if (hasMatched) {
@@ -302,6 +306,31 @@ public final class StreamStreamJoin implements Operator {
         if (plan.isOuter()) {
             await(in);
         }
+    }
+
+    /** Looks up the records of the other side that lie in the window, and returns their serialized key. */
+    private Field find(Field wanted, long timestampMs) {
+        Field otherKey = wanted.serialized(otherKeySerde, key);
+        found.clear();
+        others.find(
+                otherKey.bytes(),
+                otherKey.at(),
+                otherKey.length(),
+                Math.max(0L, timestampMs - beforeMs),
+                Math.max(0L, timestampMs + afterMs),
+                found);
+        return otherKey;
+    }
+
+    private Field findOtherForm(Row in, String otherForm) {
+        Field otherKey = find(Field.of(otherForm), in.timestampMs());
+        if (found.count() > 0 && !changedKeys.isSameText(in.key(), otherForm)) {
+            found.clear();
+        }
+        if (found.count() == 0 && !getsAllKeys) {
+            changedKeys.expectUnchanged(in.key());
+        }
+        return otherKey;
     }
 
     /** Returns true if a partner that no longer waits has been forwarded as unmatched, as far as the stores still show that. */
