@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.splashdam.connect.TestSource;
+import io.splashdam.connect.TestSource.Polled;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.connect.internal.file.read.ContentChecksum;
 import io.splashdam.pipeline.connector.Source;
@@ -15,7 +16,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,7 @@ class FeedTest extends DataFilesFixture {
             half-written, newest first  | 3 2 1 / 4 / 4 3 2 / 5 / 6 5 4 3         | 3 2 1 4 5 6
             put back                    | 1 2 3 / 2 3 4 / 1 2 3 / 3 4 5           | 1 2 3 4 5
             put back much later         | 1 / 2 / 3 / 4 / 5 / 6 / 7 / 1 / 7 8     | 1 2 3 4 5 6 7 8
+            serial numbers              | 100,a 149,a / 150,a 1,a / 199,a 150,a   | 100 149 150 1 199
             an id that pandas has read  | 1 2 / 2.0,a 3                           | 1 2 3
             """)
     void eachEventArrivesOnceWhateverTheNamesOfTheFiles(String kind, String all, String expected) throws IOException {
@@ -198,6 +202,33 @@ class FeedTest extends DataFilesFixture {
         answerWithReread("2,c");
 
         assertTopic("1 2,c");
+    }
+
+    @Test
+    void newIdsNeedNoComparisonWithTheTopic() throws IOException {
+        List<String> ids = IntStream.range(0, 1_000)
+                .mapToObj(n -> (n % 2 == 0 ? "" : "o") + n * 7 % 1_000 + ",a")
+                .toList();
+        hasNewNames = true;
+        export(String.join(" ", ids.subList(0, 500)));
+        export(String.join(" ", ids.subList(500, 1_000)));
+        export("x o y01,a y1,a");
+        var readings = new AtomicInteger();
+
+        try (Polled source = TestSource.of(feed)
+                .withHistory((fromMs, receiver) -> {
+                    readings.incrementAndGet();
+                    out.read(fromMs, receiver);
+                })
+                .once()
+                .open(out.offsets)) {
+            while (!source.isExhausted()) {
+                source.poll(out, 1 << 20);
+            }
+        }
+
+        assertThat(topic()).hasSize(1_004);
+        assertThat(readings).hasValue(0);
     }
 
     @Test

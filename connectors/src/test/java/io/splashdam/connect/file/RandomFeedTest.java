@@ -87,6 +87,8 @@ class RandomFeedTest {
         /** False if the index of the source may be missing, so that it has to read the topic. */
         private boolean hasIndex;
 
+        private boolean hasReturnedLine;
+
         /** True while the source reads the topic to describe a correction. */
         private boolean isCorrected;
 
@@ -112,7 +114,10 @@ class RandomFeedTest {
         private final class Topic implements IndexedHistory {
             @Override
             public void read(long fromMs, Predicate<SourceRecord> receiver) {
-                assertThat(hasIndex && !isCorrected)
+                // Until a line returns, the index has only the ids.
+                boolean isFirstOverlap =
+                        hasReturnedLine && offsets.keySet().stream().noneMatch(key -> key.startsWith("event-repeats:"));
+                assertThat(hasIndex && !isCorrected && !isFirstOverlap)
                         .as(name + " reads its topic in night " + days.size())
                         .isFalse();
                 topic.stream().takeWhile(receiver).forEach(any -> {});
@@ -233,6 +238,7 @@ class RandomFeedTest {
                 Files.deleteIfExists(folder.resolve("export-" + (1000 + fileCount - 3)));
                 file = folder.resolve("export-" + (1000 + ++fileCount));
             }
+            hasReturnedLine |= topic.stream().anyMatch(record -> export.contains(new String(record.value(), UTF_8)));
             Files.deleteIfExists(file);
             Files.write(file, export);
         }

@@ -25,6 +25,10 @@ import org.slf4j.Logger;
 public record IndexDirectory(Path path) {
     private static final Logger log = EscapingLogger.of(IndexDirectory.class);
 
+    public boolean has(String label) {
+        return Files.exists(fileOf(label));
+    }
+
     /** Returns the table that has been kept with a label, or null. The caller owns it until it calls {@link #keep}. */
     public @Nullable DigestTable take(String label, int columns) {
         Path kept = fileOf(label);

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   event-export:…                any such key says that a file of a feed has been overwritten
  *   event-reading:N and others    a {@link Reading}
  *   event-accepted and others     see {@link FeedOffsets}
+ *   event-lines-ended             see {@link CutFiles}
  *   #readings                     the number of the latest reading. It stays while the files are read as a table
  *   #writer                       the {@link WriterId}
  * </pre>
@@ -99,8 +100,12 @@ public final class EventOffsets {
 
     /** Returns why the source cannot continue, whatever its files are. */
     List<String> conflicts() {
-        boolean hasHistory = wasOverwritten() || readings.values().stream().anyMatch(Reading::hasRepeats);
-        return files.isMirror() && hasHistory ? List.of(ForeignOffsets.formerFeed(files)) : foreign.edits();
+        return files.isMirror() && hasOverlapped() ? List.of(ForeignOffsets.formerFeed(files)) : foreign.edits();
+    }
+
+    /** Returns true if a file of a feed has been overwritten, or has repeated lines. */
+    boolean hasOverlapped() {
+        return wasOverwritten() || readings.values().stream().anyMatch(Reading::hasRepeats);
     }
 
     boolean wasOverwritten() {

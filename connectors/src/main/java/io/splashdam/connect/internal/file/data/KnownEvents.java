@@ -5,7 +5,6 @@ import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.index.DigestTable;
 import io.splashdam.pipeline.internal.index.Digester;
-import io.splashdam.pipeline.internal.index.IndexedHistory;
 import java.util.BitSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +25,6 @@ final class KnownEvents implements AutoCloseable {
 
     private static final Digest KEYS_REPEAT = Digest.of(0, 2);
 
-    /** An index of a service is built again without the expired records when it has at least this size, and has doubled. */
-    private static final long MIN_OUTGROWN_SIZE = 1 << 20;
-
     /** Says what a line is. */
     enum Verdict {
         NEW,
@@ -47,8 +43,7 @@ final class KnownEvents implements AutoCloseable {
     private final LineDigests line;
     private final Digester digester = new Digester();
     private final Set<Long> accepted;
-    private final @Nullable IndexedHistory store;
-    private final String beginning;
+    private final KeptIndex index;
     private final DigestTable table;
     private final long builtSize;
 
@@ -67,15 +62,9 @@ final class KnownEvents implements AutoCloseable {
         this.offsets = offsets;
         this.line = files.lineDigests();
         this.accepted = offsets.feed().acceptedLines();
-        this.store = files.context().history() instanceof IndexedHistory indexed
-                        && !offsets.feed().isRereading()
-                ? indexed
-                : null;
-        this.beginning = store == null ? "" : store.beginning();
-        DigestTable kept = store == null ? null : store.directory().take(label(), COLUMNS);
-        this.table = kept != null
-                ? kept
-                : store != null && isOfSource ? store.directory().create(COLUMNS) : new DigestTable(COLUMNS);
+        this.index = keptIndex(files, offsets);
+        DigestTable kept = index.take();
+        this.table = kept != null ? kept : isOfSource ? index.create() : new DigestTable(COLUMNS);
         if (kept != null) {
             hasIds = table.find(HAS_NO_IDS) == DigestTable.MISSING;
         } else {
@@ -85,15 +74,8 @@ final class KnownEvents implements AutoCloseable {
         this.builtSize = table.size();
     }
 
-    private String label() {
-        return String.join(
-                "\n",
-                "events 1",
-                offsets.feed().version(),
-                beginning,
-                files.ids().toString(),
-                files.format().key(),
-                files.fileNameField());
+    static KeptIndex keptIndex(DataFileOptions files, EventOffsets offsets) {
+        return new KeptIndex("events 1", COLUMNS, files, offsets);
     }
 
     private void readTopic() {
@@ -286,9 +268,7 @@ final class KnownEvents implements AutoCloseable {
 
     /** Returns true if the index should be built again, because it may mostly consist of records that have expired. */
     boolean isOutgrown() {
-        return store != null
-                && table.size() > Math.max(MIN_OUTGROWN_SIZE, 2 * builtSize)
-                && !beginning.equals(store.beginning());
+        return index.isOutgrown(table.size(), builtSize);
     }
 
     /** Makes room for this many events in all. */
@@ -301,11 +281,10 @@ final class KnownEvents implements AutoCloseable {
         mayBeKept = false;
     }
 
-    /** Keeps the index for the present offsets. It is used again only if these have been committed. */
     @Override
     public void close() {
-        if (store != null && mayBeKept && !offsets.feed().version().isEmpty()) {
-            store.directory().keep(label(), table);
+        if (mayBeKept) {
+            index.keep(table);
         }
         table.close();
     }

@@ -99,6 +99,21 @@ public final class LineDigests {
         return rule == EventIds.Rule.WHOLE_LINE ? new Digest(wholeHigh, wholeLow) : idOfParts(record.key());
     }
 
+    /** Reads a line only as far as its id. Returns the parts of the id, which the next call replaces, or null if one is missing. */
+    byte @Nullable [][] readId(SourceRecord record) {
+        byte[] value = Objects.requireNonNullElse(record.value(), new byte[0]);
+        Arrays.fill(idParts, null);
+        int missing = hasFields && fields.open(value) ? idParts.length : 0;
+        for (int place = 0; missing > 0 && fields.next(); place++) {
+            int role = columnAt(place, value).role();
+            if (role >= 0 && !fields.isEmpty()) {
+                idParts[role] = idPart(value);
+                missing--;
+            }
+        }
+        return completeId(record.key()) ? idParts : null;
+    }
+
     /** Returns the hash of the line that was read last. */
     long content() {
         return content;
@@ -158,7 +173,7 @@ public final class LineDigests {
         }
     }
 
-    private static long hash(long seed, byte[] bytes, int from, int to) {
+    static long hash(long seed, byte[] bytes, int from, int to) {
         long hash = seed + to - from;
         for (int i = from; i < to; i++) {
             hash = (hash ^ (bytes[i] & 0xff)) * FNV_PRIME;
@@ -166,14 +181,22 @@ public final class LineDigests {
         return Digest.mix(hash);
     }
 
-    private @Nullable Digest idOfParts(byte @Nullable [] key) {
+    /** Returns true if all parts of the id are known. */
+    private boolean completeId(byte @Nullable [] key) {
         if (keyIndex >= 0 && idParts[keyIndex] == null && key != null && key.length > 0) {
             idParts[keyIndex] = key;
         }
         for (byte[] part : idParts) {
             if (part == null) {
-                return null;
+                return false;
             }
+        }
+        return true;
+    }
+
+    private @Nullable Digest idOfParts(byte @Nullable [] key) {
+        if (!completeId(key)) {
+            return null;
         }
         if (idParts.length == 1 && idParts[0] instanceof byte[] only && only.length <= Digest.MAX_SHORT_BYTES) {
             return Digest.ofShort(only);

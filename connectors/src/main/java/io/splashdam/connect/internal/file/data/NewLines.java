@@ -2,6 +2,7 @@ package io.splashdam.connect.internal.file.data;
 
 import io.splashdam.connect.internal.file.data.KnownEvents.Verdict;
 import io.splashdam.connect.internal.file.read.ContentChecksum;
+import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.source.LineHeader;
@@ -23,11 +24,16 @@ import org.jspecify.annotations.Nullable;
 final class NewLines implements AutoCloseable {
     private final DataFileOptions files;
     private final EventOffsets offsets;
+
+    /** At most one of the two indexes is open. */
+    private @Nullable SeenIds seen;
+
     private @Nullable KnownEvents known;
 
     /** Null unless the files are read again. */
     private @Nullable LatestLines latest;
 
+    private boolean isCompared;
     private boolean isCheckDue;
     private boolean isChecked;
 
@@ -57,7 +63,15 @@ final class NewLines implements AutoCloseable {
             return false;
         }
         // A check that finds a correction reads the corrected record.
-        return known == null || isCheckDue || isOverwritten || (isUnread(file) && known.isOutgrown());
+        return !hasIndex() || isCheckDue || isOverwritten || (isUnread(file) && isOutgrown());
+    }
+
+    private boolean hasIndex() {
+        return seen != null || known != null;
+    }
+
+    private boolean isOutgrown() {
+        return seen != null ? seen.isOutgrown() : known != null && known.isOutgrown();
     }
 
     private boolean isUnread(DataFile file) {
@@ -73,25 +87,50 @@ final class NewLines implements AutoCloseable {
      */
     void admit(DataFile file, boolean isOverwritten, FileListing listing, boolean mayReadTopic) throws IOException {
         boolean compares = offsets.feed().comparesLines(file.name(), isOverwritten);
-        if (known != null && (!compares || (mayReadTopic && known.isOutgrown()))) {
-            known.discard();
-            close();
+        boolean needsLines = isCheckDue || isOverwritten;
+        if (!compares || (mayReadTopic && isOutgrown()) || (seen != null && needsLines)) {
+            discardIndex();
         }
         isChecked = false;
         lacksFirstRow = false;
-        if (!compares) {
+        isCompared = compares;
+        if (!needsLines && !hasIndex() && (compares || precedesComparedFile(listing))) {
+            seen = SeenIds.open(files, offsets);
+        }
+        if (seen != null) {
+            seen.expect(() -> offsets.feed().estimateUnreadLines(listing));
+        }
+        if (!compares || seen != null) {
             return;
         }
         KnownEvents events = known != null ? known : open(listing);
         // Reading the latest lines has been a check of all files.
         isChecked = latest != null && latest.doubt() == null;
-        if (isCheckDue || isOverwritten || (!events.hasIds() && isUnread(file))) {
+        if (needsLines || (!events.hasIds() && isUnread(file))) {
             try (FeedCheck check = new FeedCheck(files, offsets, events, (_, _) -> {})) {
                 isCheckDue = false;
                 check.check(file, isOverwritten).expectNone(files);
             }
             isChecked = true;
         }
+    }
+
+    /** Noting the ids of the first file is cheaper than reading them from the topic when the second one follows. */
+    private boolean precedesComparedFile(FileListing listing) {
+        return offsets.lastReading() == 0
+                && listing.files().size() > 1
+                && files.comparesLines()
+                && files.context().repeats() == Repeats.COUNT;
+    }
+
+    private void discardIndex() {
+        if (seen != null) {
+            seen.discard();
+        }
+        if (known != null) {
+            known.discard();
+        }
+        close();
     }
 
     private KnownEvents open(FileListing listing) throws IOException {
@@ -115,7 +154,7 @@ final class NewLines implements AutoCloseable {
         if (isFirstCall) {
             rejected = known == null ? Set.of() : offsets.feed().rejectedBefore(reading);
         }
-        offsets.feed().changeVersion(known != null);
+        offsets.feed().changeVersion(hasIndex());
         return new Output(reading, target);
     }
 
@@ -132,7 +171,9 @@ final class NewLines implements AutoCloseable {
         public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
             KnownEvents events = known;
             if (events == null) {
-                return deliver(sourcePartition, record, place);
+                return seen == null
+                        ? deliver(sourcePartition, record, place)
+                        : deliverIfNew(seen, sourcePartition, record, place);
             }
             Verdict verdict = events.judge(record, reading.number(), null);
             lacksFirstRow |= isFirstRow(record);
@@ -156,6 +197,22 @@ final class NewLines implements AutoCloseable {
                 throw new UncheckedLine();
             }
             return true;
+        }
+
+        private boolean deliverIfNew(SeenIds ids, String sourcePartition, SourceRecord record, Supplier<String> place) {
+            if (!ids.isNew(record)) {
+                if (isCompared) {
+                    isCheckDue = true;
+                    throw new UncheckedLine();
+                }
+                discardIndex();
+                return deliver(sourcePartition, record, place);
+            }
+            boolean isDelivered = deliver(sourcePartition, record, place);
+            if (isDelivered) {
+                ids.add();
+            }
+            return isDelivered;
         }
 
         private boolean deliver(String sourcePartition, SourceRecord record, Supplier<String> place) {
@@ -202,8 +259,10 @@ final class NewLines implements AutoCloseable {
     /** Releases the index. The next file that needs it opens it again. */
     @Override
     public void close() {
-        try (KnownEvents _ = known;
+        try (SeenIds _ = seen;
+                KnownEvents _ = known;
                 LatestLines _ = latest) {
+            seen = null;
             known = null;
             latest = null;
         }
