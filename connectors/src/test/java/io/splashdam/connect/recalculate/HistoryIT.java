@@ -98,6 +98,37 @@ class HistoryIT extends ShopFixture {
         expectFresh(SHOP);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"shops.csv", "orders/day.csv"})
+    void mirrorThatIsCutWithinALineNeedsAPermission(String name) throws Exception {
+        input.add("day", "s2", 0, 500);
+        input.add("day", "s3", 1, 700);
+        run(program(SHOP));
+        String whole = Files.readString(input.directory.resolve(name));
+
+        Files.writeString(input.directory.resolve(name), whole.substring(0, whole.length() - 3));
+        assertThat(failure(program(SHOP))).hasMessageContainingAll(".csv has become shorter", "within a line");
+        expectFresh(SHOP);
+
+        Files.writeString(input.directory.resolve(name), whole);
+        run(program(SHOP));
+        expectFresh(SHOP);
+    }
+
+    @Test
+    void mirrorThatNeverEndsItsLastLineMayShrink() throws Exception {
+        input.add("day", "s2", 0, 500);
+        input.add("day", "s3", 1, 700);
+        Files.writeString(input.directory.resolve("shops.csv"), "id,city\ns2,Bergen\ns3,Oslo");
+        run(program(SHOP));
+
+        input.cities.remove("s3");
+        Files.writeString(input.directory.resolve("shops.csv"), "id,city\ns2,Bergen");
+        run(program(SHOP));
+
+        expectFresh(SHOP);
+    }
+
     @Test
     void exportWithNewNamesAndACorrectionCountsOnce() throws Exception {
         exportDays(0, 3);
@@ -131,6 +162,26 @@ class HistoryIT extends ShopFixture {
         }
         run(withDatabaseOfShops(SHOP.withFactor(2)));
         assertThat(revenue()).containsExactly("Bergen,400", "Bodo,202", "Oslo,200");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void renamedColumnOfADatabaseStopsTheApplication(boolean isLarge) throws Exception {
+        execute("CREATE TABLE towns (id INTEGER PRIMARY KEY, city TEXT)", "INSERT INTO towns VALUES (1, NULL)");
+        Database origin = Database.at("jdbc:sqlite:" + input.directory.resolve("shop.db"));
+        PipelineBuilder program = Pipeline.builder("shop")
+                .set("state.dir", input.directory.resolve("state"))
+                .source("towns", isLarge ? JdbcSource.of(origin, "towns", "id") : JdbcTableSource.of(origin, "towns"))
+                .application(
+                        "cities",
+                        builder -> builder.withTypes(Shop.class).stream("towns", Consumed.of(Shop.Branch.class))
+                                .mapValues(branch -> "in " + branch.city())
+                                .to("cities"));
+        run(program);
+
+        execute("ALTER TABLE towns RENAME COLUMN city TO town", "INSERT INTO towns VALUES (2, 'Oslo')");
+
+        assertThat(failure(program)).hasMessageContainingAll("the table has no column for", "city", "town");
     }
 
     @Test

@@ -25,6 +25,7 @@ public final class WriterId {
     private final String id;
     private final Header header;
     private boolean isStored;
+    private boolean hasMarkedRow;
 
     /** Takes the id from the offsets, or chooses one if they have none. */
     public WriterId(Map<String, String> committed) {
@@ -67,7 +68,10 @@ public final class WriterId {
         return mark != null && mark.startsWith(id) ? mark.substring(id.length()) : null;
     }
 
-    /** Returns an output that marks records which have no {@link LineHeader} yet, and stores the id with the first of them. */
+    /**
+     * Returns an output that marks records which have no {@link LineHeader} yet, and stores the id with the first of them. Readers compare
+     * the columns of the first row since the source was opened with their classes.
+     */
     public SourceOutput marking(SourceOutput target) {
         return new Marking(target);
     }
@@ -87,7 +91,11 @@ public final class WriterId {
         @Override
         public boolean offer(String sourcePartition, SourceRecord record, Supplier<String> place) {
             store(target);
-            return target.offer(sourcePartition, record.with(header), place);
+            boolean isFirstRow = !hasMarkedRow && record.value() != null;
+            boolean isAccepted = target.offer(
+                    sourcePartition, record.with(isFirstRow ? LineHeader.asFirstRow(header) : header), place);
+            hasMarkedRow |= isFirstRow && isAccepted;
+            return isAccepted;
         }
 
         @Override

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *   _sdl   orders.csv:17?     a row that may have a number such as 12.000, whose locale is unknown; a * may follow
  *   _sdl   orders.parquet:r5  the fifth row of a file that has no lines; a * may follow here too
  *   _sdl   MARK/orders.csv:17 the same with a mark
- *   _sdl   MARK/              a mark on a record without a line
+ *   _sdl   MARK/              a mark on a record without a line; a * follows on the first row of a table
  * </pre>
  */
 public final class LineHeader {
@@ -213,6 +213,15 @@ public final class LineHeader {
         String number = text.substring(colon + 1);
         return text.substring(text.lastIndexOf(MARK_END, colon) + 1, colon)
                 + (number.startsWith(ROW) ? " row " + number.substring(ROW.length()) : " line " + number);
+    }
+
+    /** Returns the name of the file of a record, or null if it has none. */
+    public static @Nullable String fileOf(List<Header> headers) {
+        String text = find(headers) instanceof Header header && header.value() != null
+                ? new String(header.value(), UTF_8)
+                : "";
+        int colon = text.lastIndexOf(':');
+        return colon < 0 ? null : text.substring(text.lastIndexOf(MARK_END, colon) + 1, colon);
     }
 
     /** Returns the end of a position in a message, such as {@code , from orders.csv line 17}, or an empty text. */

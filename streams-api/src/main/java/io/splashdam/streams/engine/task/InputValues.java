@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.JsonClass;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.SerializationException;
@@ -80,7 +81,7 @@ final class InputValues {
     }
 
     /**
-     * Called before the operators get the first row of a file with fixed columns. That row cannot be skipped, because all other rows
+     * Called before the operators get the first row of a file or table with fixed columns. That row cannot be skipped, because all other rows
      * lack the column too.
      */
     void expectColumns(Field value, Codec<?> codec, Origin origin) {
@@ -90,12 +91,12 @@ final class InputValues {
         }
         for (ExpectedField field : codec.expectedFields(value.bytes(), value.at(), value.length())) {
             if (row.type().isAssignableFrom(field.owner()) && !field.isPresent() && !field.isOptional()) {
-                throw new OperatorFailure(source, origin, new UnreadableRecord(noColumn(field)));
+                throw new OperatorFailure(source, origin, new UnreadableRecord(noColumn(field, origin)));
             }
         }
     }
 
-    private static SerializationException noColumn(ExpectedField field) {
+    private static SerializationException noColumn(ExpectedField field, Origin origin) {
         String similar = field.similarName();
         List<String> unused = similar != null ? List.of(similar) : field.unknown();
         String named = unused.stream().limit(MAX_NAMED_COLUMNS).collect(Collectors.joining(", "));
@@ -104,7 +105,7 @@ final class InputValues {
                 : ", but has " + named + (unused.size() > MAX_NAMED_COLUMNS ? " and more" : "")
                         + "; add @JsonAlias(\"" + (unused.size() == 1 ? named : "COLUMN")
                         + "\") to the field if its column has another name,";
-        return new SerializationException(
-                "the file has no column for " + field.label() + remedy + " or else declare the field as an Optional");
+        return new SerializationException((LineHeader.describe(origin.line()) == null ? "the table" : "the file")
+                + " has no column for " + field.label() + remedy + " or else declare the field as an Optional");
     }
 }

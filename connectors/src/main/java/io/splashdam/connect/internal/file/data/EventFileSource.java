@@ -46,6 +46,7 @@ public final class EventFileSource implements Source {
     private final GrowingFiles growing;
     private final WriteEvents writes;
     private final FilesPlace place;
+    private final CutFiles cut;
     private final NewLines lines;
     private final Deque<DataFile> pending = new ArrayDeque<>();
 
@@ -92,6 +93,7 @@ public final class EventFileSource implements Source {
         this.growing = new GrowingFiles(files);
         this.writes = new WriteEvents(files.path());
         this.place = new FilesPlace(files, committed);
+        this.cut = new CutFiles(files, "event-", committed);
         this.lines = new NewLines(files, offsets);
         if (!offsets.conflicts().isEmpty()) {
             throw ForeignOffsets.failure(files, offsets.conflicts());
@@ -337,6 +339,9 @@ public final class EventFileSource implements Source {
             closeReader();
             pending.remove();
             isStarting &= !pending.isEmpty();
+        }
+        if (result == Result.END) {
+            cut.onRead(file, output);
         }
         if (result == Result.END && isToBeMoved(file)) {
             finished.add(file.name());

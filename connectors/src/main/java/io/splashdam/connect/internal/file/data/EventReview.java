@@ -108,6 +108,7 @@ public final class EventReview {
         if (files.isMirror()) {
             obstacles.addAll(new FilesPlace(files, committed)
                     .otherCopy(comparison.differing(), comparison.positions(), listing));
+            obstacles.addAll(new CutFiles(files, "event-", committed).obstacles(listing, comparison.positions()));
         }
         if (files.isMirror() || !offsets.foreign().isEmpty()) {
             // The records of a former table are known by their keys only.

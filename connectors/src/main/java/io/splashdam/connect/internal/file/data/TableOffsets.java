@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *                     complete SETTINGS   the topic has the rows of these files, in this format
  *   table-revision    the latest change of a mirror since the first complete reading
  *   table-gone        the greatest path of a feed that has been read, and is gone
+ *   table-lines-ended see {@link CutFiles}
  *   table-feed        the latest change of a feed. Its topic may have rows that the files do not have
  * </pre>
  */
@@ -51,6 +52,7 @@ public final class TableOffsets {
     private final WriterId writer;
     private final ForeignOffsets foreign;
     private final FilesPlace place;
+    private final CutFiles cut;
     private @Nullable String state;
     private String gone;
 
@@ -63,6 +65,7 @@ public final class TableOffsets {
         this.writer = new WriterId(committed);
         this.foreign = new ForeignOffsets(files, committed, key -> committed.containsKey(STATE) && isOwn(key));
         this.place = new FilesPlace(files, committed);
+        this.cut = new CutFiles(files, "table-", committed);
         for (Map.Entry<String, String> offset : committed.entrySet()) {
             if (offset.getKey().startsWith(FILE)) {
                 positions.put(offset.getKey().substring(FILE.length()), FilePosition.parse(offset.getValue()));
@@ -137,6 +140,7 @@ public final class TableOffsets {
         List<String> obstacles = new ArrayList<>(foreign.obstacles());
         obstacles.addAll(listing.unfinishedJobs());
         obstacles.addAll(otherCopy(listing));
+        obstacles.addAll(files.isMirror() ? cut.obstacles(listing, positions) : List.of());
         String revision = files.isMirror() ? committed.get(REVISION) : null;
         if (files.isMirror() && listing.files().isEmpty() && (state != null || !foreign.isEmpty())) {
             obstacles.add(new FileSelection(files).describeNothing());
@@ -263,7 +267,8 @@ public final class TableOffsets {
 
     /** Called before the first changed row of some files is written. */
     void onChanging(
-            FileListing listing, List<DataFile> applied, SortedMap<String, FilePosition> present, SourceOutput output) {
+            FileListing listing, List<DataFile> applied, SortedMap<String, FilePosition> present, SourceOutput output)
+            throws IOException {
         String latestGone = latestGone(present, renamed(present));
         if (!files.isMirror() && !latestGone.equals(gone)) {
             gone = latestGone;
@@ -283,6 +288,9 @@ public final class TableOffsets {
         }
         update(begun, output);
         place.store(listing, output);
+        for (DataFile file : applied) {
+            cut.onRead(file, output);
+        }
     }
 
     /** Called when the topic has all rows. */
