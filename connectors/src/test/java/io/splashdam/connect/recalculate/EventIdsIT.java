@@ -214,6 +214,33 @@ class EventIdsIT extends ShopFixture {
         assertThat(pager.requests()).isEqualTo(3);
     }
 
+    @Test
+    void aMirrorThatLosesAFileBeforeAnHttpSinkAsks() throws Exception {
+        write("1.csv", "id,shop,cents o1,s1,500");
+        write("2.csv", "id,shop,cents o2,s1,1000");
+        run(alerting(mirror()));
+        Files.delete(input.directory.resolve("orders/1.csv"));
+        write("3.csv", "id,shop,cents o3,s1,7");
+
+        assertThat(failure(alerting(mirror()))).hasMessageContainingAll("1.csv", "sent again", "source.orders");
+
+        write("1.csv", "id,shop,cents o1,s1,500");
+        run(alerting(mirror()));
+        assertThat(pager.requests()).isEqualTo(3);
+    }
+
+    @Test
+    void anExportWithAnotherNameIsNoLostFile() throws Exception {
+        write("monday.csv", "id,shop,at o1,s1,monday o2,s1,monday");
+        run(alerting(mirror()));
+        Files.delete(input.directory.resolve("orders/monday.csv"));
+        write("tuesday.csv", "id,shop,at o2,s1,tuesday o3,s1,tuesday");
+
+        run(alerting(mirror()));
+
+        assertThat(pager.requests()).isEqualTo(3);
+    }
+
     /** A filter keeps the number of requests small. */
     private PipelineBuilder filtering() {
         return reading(mirror())

@@ -19,11 +19,13 @@ import io.splashdam.streams.kstream.KStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,11 @@ class NewResultsIT {
     private final Splashdam splashdam = Splashdam.inMemory();
     private final LogClient log = Embedded.on(splashdam).unwrap(LogClient.class);
     private final Pager pager = new Pager();
+
+    /** Stands for a file that a function reads. Its fingerprint ignores a volatile field. */
+    private static volatile long limitOfFile;
+
+    private String keyColumn = "shop";
 
     @TempDir
     private Path directory;
@@ -59,7 +66,98 @@ class NewResultsIT {
         export(500, 2_000, 2_500, 3_000);
         run(program);
         assertThat(pager.received()).containsExactly("o0", "o1", "o2", "o3");
+    }
+
+    @Test
+    void aRecalculationThatWithdrawsNoResultLeavesNoHashes() throws Exception {
+        export(2_000, 500);
+        run(alerting());
+        export(2_500, 2_000);
+
+        run(alerting());
+
+        assertThat(pager.received()).containsExactly("o0", "o1");
         assertThat(log.topics()).noneMatch(topic -> topic.endsWith("-sent"));
+    }
+
+    @Test
+    void aResultThatVanishesAndReturnsIsNotSentAgain() throws Exception {
+        for (long[] cents : new long[][] {{2_000, 500}, {500, 500}, {500, 2_000}, {2_000, 2_000}}) {
+            export(cents);
+            run(alerting());
+        }
+
+        assertThat(pager.received()).containsExactly("o0", "o1");
+    }
+
+    @Test
+    void theResultsOfAnHttpSinkAreKeptAsLongAsTheInput() throws Exception {
+        export(2_000);
+        run(alerting());
+        assertThat(log.topicSettings("alerts")).containsEntry("retention.ms", "-1");
+
+        run(alerting().keepInput(Duration.ofDays(90)));
+        assertThat(log.topicSettings("alerts")).containsEntry("retention.ms", "7776000000");
+    }
+
+    @Test
+    void anotherKeyOfTheSourceMakesNoResultNew() throws Exception {
+        export(2_000, 2_000);
+        run(alerting());
+        keyColumn = "id";
+
+        assertThat(run(alerting()).unsent()).containsExactly(new Unsent("sink.pager", 2));
+        assertThat(pager.received()).containsExactly("o0", "o1");
+    }
+
+    @Test
+    void anEditThatIsNotNoticedRaisesNoAlertsForOldInput() throws Exception {
+        PipelineBuilder program = program(orders ->
+                orders.filter((shop, order) -> order.cents() > limitOfFile).mapValues(Order::id));
+        export(2_000, 500);
+        limitOfFile = 1_000;
+        run(program);
+        limitOfFile = 400;
+
+        try (Pipeline pipeline = program.build(Embedded.on(splashdam))) {
+            pipeline.recalculate(new RecalculateOptions().all());
+            assertThat(pipeline.run().unsent()).containsExactly(new Unsent("sink.pager", 2));
+        }
+        assertThat(pager.received()).containsExactly("o0");
+    }
+
+    @Test
+    @Tag("soak")
+    @Timeout(600)
+    void aNewResultIsSentOnceAfterAKillBeforeEachStep() throws Exception {
+        boolean isKilled = true;
+        for (int changes = 0; isKilled; changes++) {
+            assertThat(changes).isLessThan(200);
+            var round = new NewResultsIT();
+            round.directory = Files.createDirectory(directory.resolve("round" + changes));
+            try {
+                isKilled = round.correctAndKill(changes);
+                assertThat(round.pager.received()).as("killed after " + changes).containsExactly("o0", "o1");
+            } finally {
+                round.close();
+            }
+        }
+    }
+
+    private boolean correctAndKill(int changes) throws Exception {
+        export(2_000, 500);
+        run(alerting());
+        export(500, 2_000);
+        boolean isKilled = false;
+        try (Pipeline pipeline = alerting().build(DyingLog.after(changes, Embedded.on(splashdam)))) {
+            pipeline.run();
+        } catch (DyingLog.Killed e) {
+            isKilled = true;
+            run(alerting());
+        }
+        export(2_000, 2_000);
+        run(alerting());
+        return isKilled;
     }
 
     @Test
@@ -117,6 +215,10 @@ class NewResultsIT {
         assertThat(pager.received()).containsExactly("o0", "o1");
     }
 
+    private PipelineBuilder alerting() {
+        return program(orders -> above(1_000, orders).mapValues(Order::id));
+    }
+
     private static KStream<String, Order> above(long cents, KStream<String, Order> orders) {
         return orders.filter((shop, order) -> order.cents() > cents);
     }
@@ -125,7 +227,8 @@ class NewResultsIT {
         Path file = directory.resolve("orders.csv");
         return Pipeline.builder("shop")
                 .set("state.dir", directory.resolve("state").toString())
-                .source("orders", DataFiles.mirror(file).as(CsvLines.of("shop")))
+                .source("orders", DataFiles.mirror(file).as(CsvLines.of(keyColumn)))
+                .topic("orders", 1)
                 .topic("alerts", 1)
                 .application("watch", builder -> {
                     Consumed<String, Order> orders = Consumed.of(Order.class).withEventTime(Order::placed);

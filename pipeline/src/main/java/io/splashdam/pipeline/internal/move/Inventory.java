@@ -13,6 +13,7 @@ import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.reset.Journal;
 import io.splashdam.pipeline.internal.reset.Request;
 import io.splashdam.pipeline.internal.reset.TopicOwners;
+import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ final class Inventory {
         topics.addAll(graph.namedTopics());
         graph.parts().forEach(part -> topics.addAll(part.writtenTopics()));
         topics.add(PausedParts.defaultDeadLetterTopic(graph.id()));
+        topics.add(graph.id() + CompactedTopic.SENT_SUFFIX);
         graph.plugins().forEach(this::addTopicsOfPlugin);
         addInternalTopics();
         staying.remove(records.topic());

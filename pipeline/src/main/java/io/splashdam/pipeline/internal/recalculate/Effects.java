@@ -7,7 +7,6 @@ import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.provenance.Cause;
-import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.reset.Stopped;
 import io.splashdam.pipeline.internal.runtime.BoundedReplay;
 import io.splashdam.pipeline.internal.runtime.Failures;
@@ -275,6 +274,24 @@ final class Effects {
     }
 
     /**
+     * Stores which results have been sent. Must be called before the parts are marked as unfinished, which erases what their results
+     * come from. An edited rule must not raise alerts for all of history, so its results are not compared.
+     *
+     * @param mayBeEdited true if the user recalculates without a noticed reason, as after an edit of a library
+     */
+    void keepSent(Set<String> emptied, boolean mayBeEdited) {
+        if (hasBoundary()) {
+            SentResults sent = new SentResults(pipeline.records());
+            boolean isSame = !mayBeEdited && hasSameCode();
+            boolean isResumed = pending.isEmpty() && review.has(cause -> cause == Cause.UNFINISHED);
+            sent.keep(
+                    sentTopics(emptied),
+                    pending.map(Boundary::replaced).orElse(Set.of()),
+                    topic -> isSame && (!isResumed || sent.isComparable(topic)));
+        }
+    }
+
+    /**
      * Stores the boundary. Must be called before any offset is reset. A boundary that has not been reached is kept.
      *
      * @param emptied the replaced topics without those that are rewritten
@@ -282,13 +299,6 @@ final class Effects {
     void record(Set<String> emptied) {
         if (!hasBoundary()) {
             return;
-        }
-        SentResults sent = new SentResults(pipeline.records());
-        if (hasSameCode()) {
-            sent.keep(sentTopics(emptied), pending.map(Boundary::replaced).orElse(Set.of()));
-        } else {
-            // An edited rule must not raise alerts for all of history.
-            sent.forget();
         }
         Map<String, List<Long>> processed = chain.processed();
         Set<String> unread = new TreeSet<>(chain.inputs());
@@ -321,15 +331,16 @@ final class Effects {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns true if the applications before the recipients are known to have the code that their results come from. */
+    /** Returns true if the applications before the recipients, and the sources that read again, have the code that the results come from. */
     private boolean hasSameCode() {
-        return chain.applications.stream().allMatch(part -> {
-            Provenance entry = review.entry(part);
-            // An interrupted recalculation has erased these facts. If it has recorded its boundary, it has kept them
-            // too.
-            boolean isKnown = pending.isPresent() || (review.hasProgress(part) && !entry.has(Cause.UNFINISHED));
-            return isKnown
-                    && Stream.of(Cause.CHANGED, Cause.ACCEPTED, Cause.STALE).noneMatch(entry::has);
-        });
+        boolean hasEditedSource = chain.inputs().stream()
+                .filter(replaced::contains)
+                .flatMap(topic -> review.graph().writersOf(topic).stream())
+                .anyMatch(source -> review.entry(source).has(Cause.CHANGED));
+        return !hasEditedSource
+                && chain.applications.stream()
+                        .allMatch(part -> (pending.isPresent() || review.hasProgress(part))
+                                && Stream.of(Cause.CHANGED, Cause.ACCEPTED, Cause.STALE)
+                                        .noneMatch(review.entry(part)::has));
     }
 }

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.connector.Replacement;
 import io.splashdam.pipeline.internal.graph.Part;
@@ -63,7 +64,9 @@ final class Obstacles {
         }
         plan.rereads().obstacleToRewriting(topic).ifPresent(found::add);
         if (plan.needsItsOrder(topic)) {
-            found.addAll(plan.rereads().obstaclesToOrder(topic, plan.effects().processedOf(topic)));
+            Map<TopicPartition, Long> sent = plan.effects().processedOf(topic);
+            found.addAll(plan.rereads().obstaclesToOrder(topic, sent));
+            found.addAll(plan.rereads().obstaclesOfLostFiles(topic, sent));
         }
     }
 

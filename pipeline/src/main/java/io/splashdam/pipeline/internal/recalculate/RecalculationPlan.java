@@ -29,6 +29,7 @@ final class RecalculationPlan {
     final StoredPipeline pipeline;
 
     private final BiPredicate<Part, Cause> isCause;
+    private final Predicate<Part> isChosen;
     private final Restarts restarts;
 
     // These are found when they are first needed, because reading the origins of the sources takes long.
@@ -46,6 +47,7 @@ final class RecalculationPlan {
         this.pipeline = pipeline;
 
         this.isCause = isCause;
+        this.isChosen = isChosen;
         this.restarts = new Restarts(
                 review,
                 pipeline,
@@ -109,6 +111,11 @@ final class RecalculationPlan {
     /** Returns the parts that start again, in the order of the pipeline. */
     List<Part> parts() {
         return review.graph().parts(restarts::contains);
+    }
+
+    /** Returns true if the user lets applications start again whatever has changed. */
+    boolean hasChosenApplication() {
+        return review.graph().applications().stream().anyMatch(isChosen);
     }
 
     Restarts restarts() {

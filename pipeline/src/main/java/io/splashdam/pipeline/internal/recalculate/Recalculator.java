@@ -44,6 +44,7 @@ final class Recalculator {
         Review review = plan.review;
         StoredPipeline pipeline = plan.pipeline;
         Request request = pipeline.request();
+        plan.effects().keepSent(plan.emptied(), plan.hasChosenApplication());
         markAsUnfinished(plan);
         plan.effects().record(plan.emptied());
 

@@ -103,6 +103,24 @@ final class Rereads {
                 .toList();
     }
 
+    /**
+     * Returns the obstacles of the mirrors that have lost a file. Nobody can tell whether it is archived or will return.
+     *
+     * @param sent the offsets up to which the results of the topic have been sent
+     */
+    List<Obstacle> obstaclesOfLostFiles(String topic, Map<TopicPartition, Long> sent) {
+        return review.graph().writersOf(topic).stream()
+                .flatMap(source -> Stream.ofNullable(comparisons.get(source))
+                        .filter(comparison -> comparison.hasPassedGoneRecord(sent))
+                        .flatMap(comparison -> comparison.lostFile().stream())
+                        .map(file -> new Obstacle(
+                                source.toString(),
+                                "it has lost " + file + ", whose results would be sent again if the file returned;"
+                                        + " put it back, or declare the files a feed if old ones are archived",
+                                true)))
+                .toList();
+    }
+
     String describe(Part source) {
         OriginComparison comparison = comparisons.get(source);
         return comparison == null ? review.input(source).orElseThrow().input() : comparison.describe();

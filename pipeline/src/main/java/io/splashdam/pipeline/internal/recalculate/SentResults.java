@@ -1,6 +1,5 @@
 package io.splashdam.pipeline.internal.recalculate;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.OffsetRanges.Range;
 import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.index.DigestTable;
@@ -8,104 +7,122 @@ import io.splashdam.pipeline.internal.index.Digester;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
+import io.splashdam.pipeline.internal.recalculate.HashTopic.Hashes;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.task.TopicScan;
-import io.splashdam.streams.engine.log.CompactedTopic;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.OutputTransaction;
 import io.splashdam.streams.engine.operator.Row;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps hashes of the results that sinks have sent, while a recalculation replaces their topics, and then finds the new ones among the
- * results of the replay (docs/internals/design/recalculation.md). The hashes are in a topic of their own. Used by one thread.
+ * results of the replay (docs/internals/design/recalculation.md). The hashes of the results that the replay lacks stay, because
+ * a later replay may have them again. Used by one thread.
  */
 final class SentResults {
     private static final RecordType<Kept> TYPE = RecordType.of("sent-results", Kept.class);
-    private static final int RESULTS_PER_RECORD = 4_096;
+    private static final RecordType<Hashes> WITHDRAWN = RecordType.of("withdrawn-results", Hashes.class);
 
     private final PipelineRecords records;
     private final LogClient log;
     private final Cluster cluster;
-    private final TopicPartition hashes;
+    private final HashTopic hashes;
     private final Digester digester = new Digester();
 
-    /** Says where the hashes of one topic are. It is stored as JSON, so the names are part of the format. */
-    record Kept(long from, long end, long count) {}
+    /**
+     * Names the hashes of one topic during a recalculation. It is stored as JSON, so the names are part of the format.
+     *
+     * @param withdrawn those from before this recalculation
+     * @param sendsNone true if a result without a partner may not be new
+     */
+    record Kept(@Nullable String id, long count, @Nullable Hashes withdrawn, boolean sendsNone) {
+        Hashes sent() {
+            return new Hashes(id, count);
+        }
+    }
 
     SentResults(PipelineRecords records) {
         this.records = records;
         this.log = records.logClient();
         this.cluster = new Cluster(log);
-        this.hashes = new TopicPartition(records.pipelineId() + CompactedTopic.SENT_SUFFIX, 0);
+        this.hashes = new HashTopic(log, records.pipelineId());
+    }
+
+    /** Returns true if an earlier attempt has found the results of a topic comparable. */
+    boolean isComparable(String topic) {
+        return records.get(TYPE, topic).filter(kept -> !kept.sendsNone).isPresent();
     }
 
     /**
-     * Stores the hashes of some topics. A topic that has lost records gets none, because its lost results would seem to be new.
+     * Stores the hashes of some topics. A topic that has lost records is not comparable, because its lost results would seem to be new.
      *
      * @param replaying the topics that an unfinished recalculation has emptied. They keep their hashes
+     * @param hasSameCode selects the topics whose results come from the present code
      */
-    void keep(Set<String> topics, Set<String> replaying) {
+    void keep(Set<String> topics, Set<String> replaying, Predicate<String> hasSameCode) {
         Metadata stored = records.read();
-        for (String topic : List.copyOf(stored.all(TYPE).keySet())) {
+        Map.copyOf(stored.all(TYPE)).forEach((topic, kept) -> {
             if (!replaying.contains(topic)) {
                 stored.delete(TYPE, topic);
+            } else if (!hasSameCode.test(topic)) {
+                stored.put(TYPE, topic, new Kept(kept.id, kept.count, kept.withdrawn, true));
             }
-        }
+        });
         for (String topic : topics) {
-            if (!replaying.contains(topic) && !cluster.isCompacted(topic) && !cluster.hasExpired(topic, List.of())) {
-                stored.put(TYPE, topic, write(topic));
+            if (!replaying.contains(topic) && !cluster.isCompacted(topic)) {
+                Hashes sent = hashes.write(list -> new TopicScan(log, topic)
+                        .read(_ -> 0, cluster.ends(topic), (_, _, row) -> list.accept(ResultHash.of(row, digester))));
+                boolean sendsNone = !hasSameCode.test(topic) || cluster.hasExpired(topic, List.of());
+                Hashes withdrawn = stored.get(WITHDRAWN, topic).orElse(null);
+                stored.put(TYPE, topic, new Kept(sent.id(), sent.count(), withdrawn, sendsNone));
             }
         }
         stored.write();
     }
 
-    private Kept write(String topic) {
-        log.createTopicIfAbsent(hashes.topic(), 1, Map.of("cleanup.policy", "delete", "retention.ms", "-1"));
-        long from = log.endOffset(hashes);
-        long[] count = {0};
-        ByteBuffer chunk = ByteBuffer.allocate(RESULTS_PER_RECORD * ResultHash.BYTES);
-        try (OutputTransaction writer = OutputTransaction.atLeastOnce(log, records.pipelineId(), "sent")) {
-            new TopicScan(log, topic).read(any -> 0, cluster.ends(topic), (partition, offset, row) -> {
-                ResultHash.of(row, digester).write(chunk);
-                if (++count[0] % RESULTS_PER_RECORD == 0) {
-                    append(chunk, writer);
-                }
-            });
-            append(chunk, writer);
-        }
-        return new Kept(from, log.endOffset(hashes), count[0]);
-    }
-
-    private void append(ByteBuffer chunk, OutputTransaction writer) {
-        byte[] value = Arrays.copyOf(chunk.array(), chunk.position());
-        chunk.clear();
-        writer.topic(hashes.topic()).append(0, Row.reusable().wrap(null, value, System.currentTimeMillis(), List.of()));
-        writer.commit();
-    }
-
     /**
-     * Returns the offsets of the results that have not been sent, by partition. It has none if that cannot be told.
+     * Returns the offsets of the results that have not been sent, by partition. It has none if that cannot be told. It also stores
+     * which results are withdrawn.
      *
-     * @param hasUpdates true if the topic has the updates of a table. A replay merges these differently, so only the last of a key can be new
+     * @param hasUpdates true if the topic has the updates of a table. A replay merges these differently, so only the last of a key can be
+     *     new. None is withdrawn, because the receiver may have got a later one
      */
     Map<Integer, List<Range>> findNew(String topic, List<Long> ends, boolean hasUpdates) {
         Kept kept = records.get(TYPE, topic).orElse(null);
-        if (kept == null || log.partitionCount(hashes.topic()) <= 0) {
+        if (kept == null) {
             return Map.of();
         }
-        try (ResultMatches matches = read(kept);
-                DigestTable lastOffsets = new DigestTable(1)) {
-            if (matches.sentCount() != kept.count) {
-                return Map.of();
+        try (ResultMatches matches = new ResultMatches()) {
+            hashes.read(kept.sent(), matches::addSent);
+            hashes.read(kept.withdrawn, matches::addWithdrawn);
+            Map<Integer, List<Range>> found = match(topic, ends, hasUpdates, matches);
+            if (!hasUpdates) {
+                records.put(WITHDRAWN, topic, hashes.write(list -> {
+                    hashes.read(kept.withdrawn, only(matches::lacksWithdrawn, list));
+                    hashes.read(kept.sent(), only(matches::lacksSent, list));
+                }));
             }
+            return kept.sendsNone || matches.sentCount() != kept.count ? Map.of() : found;
+        }
+    }
+
+    private static Consumer<ResultHash> only(Predicate<ResultHash> isSelected, Consumer<ResultHash> receiver) {
+        return hash -> {
+            if (isSelected.test(hash)) {
+                receiver.accept(hash);
+            }
+        };
+    }
+
+    private Map<Integer, List<Range>> match(String topic, List<Long> ends, boolean hasUpdates, ResultMatches matches) {
+        try (DigestTable lastOffsets = new DigestTable(1)) {
             TopicScan replayed = new TopicScan(log, topic);
             replayed.read(any -> 0, ends, (partition, offset, row) -> {
                 matches.reserve(ResultHash.of(row, digester));
@@ -124,18 +141,6 @@ final class SentResults {
         }
     }
 
-    private ResultMatches read(Kept kept) {
-        ResultMatches matches = new ResultMatches();
-        long end = Math.min(kept.end, log.endOffset(hashes));
-        new TopicScan(log, hashes.topic()).read(any -> kept.from, List.of(end), (partition, offset, row) -> {
-            ByteBuffer chunk = ByteBuffer.wrap(Objects.requireNonNull(row.valueBytes()));
-            while (chunk.hasRemaining()) {
-                matches.addSent(ResultHash.read(chunk));
-            }
-        });
-        return matches;
-    }
-
     private Digest keyOf(int partition, Row row) {
         return digester.add(partition).add(row.keyBytes()).finish();
     }
@@ -145,13 +150,24 @@ final class SentResults {
         ranges.add(new Range(continues ? ranges.removeLast().from() : offset, offset + 1));
     }
 
-    /** Deletes all hashes. */
+    /** Deletes all hashes except those of the withdrawn results, which move to the end of their topic. */
     void forget() {
         Metadata stored = records.read();
         List.copyOf(stored.all(TYPE).keySet()).forEach(topic -> stored.delete(TYPE, topic));
+        long end = hashes.end();
+        Map<String, Hashes> withdrawn = Map.copyOf(stored.all(WITHDRAWN));
+        withdrawn.forEach((topic, old) -> {
+            if (old.count() == 0) {
+                stored.delete(WITHDRAWN, topic);
+            } else {
+                stored.put(WITHDRAWN, topic, hashes.write(list -> hashes.read(old, list)));
+            }
+        });
         stored.write();
-        if (cluster.topics().contains(hashes.topic())) {
-            cluster.delete(Set.of(hashes.topic()));
+        if (withdrawn.values().stream().allMatch(list -> list.count() == 0)) {
+            hashes.delete();
+        } else {
+            hashes.deleteBefore(end);
         }
     }
 }

@@ -8,7 +8,9 @@ import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.task.SourceTopic;
+import io.splashdam.streams.engine.source.LineHeader;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +48,9 @@ public final class OriginComparison {
     /** The offset of the first record of each partition that is gone. */
     private final Map<TopicPartition, Long> firstGone = new HashMap<>();
 
+    /** Tells for the name of each file whether the origin still has the file, or one of its records. */
+    private final Map<String, Boolean> remainsByFile = new HashMap<>();
+
     /** Null until the first record of the origin has been read. */
     private @Nullable SameRecords same;
 
@@ -80,6 +85,7 @@ public final class OriginComparison {
                     .orElse(SameRecords.EQUAL);
         }
         present.add(same.hash(record));
+        noteFile(record, true);
         if (review.kind() == InputReview.Kind.KEYED_FEED) {
             presentKeys.add(keyOf(record));
         }
@@ -92,7 +98,9 @@ public final class OriginComparison {
             rows.remove(keyOf(record));
         } else {
             replaced++;
-            if (present.take(columns().hash(record)) < 0) {
+            boolean remains = present.take(columns().hash(record)) >= 0;
+            noteFile(record, remains);
+            if (!remains) {
                 gone++;
                 firstGone.putIfAbsent(new TopicPartition(topic.name(), record.partition()), offset);
             }
@@ -100,6 +108,31 @@ public final class OriginComparison {
                 rows.add(keyOf(record));
             }
         }
+    }
+
+    private void noteFile(SourceRecord record, boolean remains) {
+        if (review.kind() == InputReview.Kind.MIRROR
+                && !isTable
+                && LineHeader.fileOf(record.headers()) instanceof String file) {
+            remainsByFile.merge(file, remains, Boolean::logicalOr);
+        }
+    }
+
+    /** Returns the name of a file that a mirror has lost with all its events. It may read the origin and the topic again. */
+    public Optional<String> lostFile() {
+        if (remainsByFile.containsValue(false) && changed() > 0) {
+            try (SameEvents events = compareEvents()) {
+                topic.readHistory((_, record) -> {
+                    if (isReplaced(record) && events.isPresent(record)) {
+                        noteFile(record, true);
+                    }
+                });
+            }
+        }
+        return remainsByFile.entrySet().stream()
+                .filter(file -> !file.getValue())
+                .map(Map.Entry::getKey)
+                .min(Comparator.naturalOrder());
     }
 
     /** Returns which records have the same content. */
@@ -196,13 +229,7 @@ public final class OriginComparison {
         if (!isAlone) {
             return Optional.of(unknown + " together with those of another source");
         }
-        try (SameEvents events = newEvents()) {
-            origin.read(review.offsets(), events::addPresent);
-            topic.readHistory((offset, record) -> {
-                if (isReplaced(record)) {
-                    events.addStored(record);
-                }
-            });
+        try (SameEvents events = compareEvents()) {
             if (!events.hasIds()) {
                 return Optional.of(unknown + ", which have no ids (for files, declare them with id=COLUMNS"
                         + PipelineRemedies.inJava("identifiedBy") + ")");
@@ -213,7 +240,21 @@ public final class OriginComparison {
             }
             return Optional.of(events.moved() + " of its records have got a key of another partition")
                     .filter(any -> events.moved() > 0);
+        }
+    }
+
+    private SameEvents compareEvents() {
+        SameEvents events = newEvents();
+        try {
+            origin.read(review.offsets(), events::addPresent);
+            topic.readHistory((offset, record) -> {
+                if (isReplaced(record)) {
+                    events.addStored(record);
+                }
+            });
+            return events;
         } catch (IOException e) {
+            events.close();
             throw new PipelineException(PipelineException.Reason.FAILED, source + ": " + e.getMessage(), e);
         }
     }

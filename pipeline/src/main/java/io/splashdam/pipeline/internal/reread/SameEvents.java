@@ -74,6 +74,12 @@ final class SameEvents implements AutoCloseable {
         return events.get(slot, STORED) == events.get(slot, PRESENT);
     }
 
+    /** Returns true if the new reading has the id of a record. */
+    boolean isPresent(SourceRecord record) {
+        long slot = idOf(record) instanceof Digest id ? events.find(id) : DigestTable.MISSING;
+        return slot != DigestTable.MISSING && events.get(slot, PRESENT) != 0;
+    }
+
     boolean hasIds() {
         return hasIds;
     }

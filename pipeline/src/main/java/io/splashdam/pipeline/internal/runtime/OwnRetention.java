@@ -29,6 +29,8 @@ public final class OwnRetention {
         this.retention = new TopicRetention(parts);
         this.kept = new KeptInput(parts, definition.settings().keepInput(), logClient);
         this.inputs = kept.topics();
+        // Earlier releases have created the topics of sent results like other results.
+        inputs.removeIf(topic -> retention.hasSentResults(topic) && kept.created(topic) == null);
         this.topics = parts.topicsWritten();
         topics.addAll(inputs);
         topics.add(PausedParts.defaultDeadLetterTopic(parts.id()));

@@ -1,5 +1,8 @@
 package io.splashdam.pipeline.internal.runtime;
 
+import io.splashdam.pipeline.connector.KeyedSinkConnector;
+import io.splashdam.pipeline.connector.ReplacingSinkConnector;
+import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.connector.SourceConnector.Trait;
 import io.splashdam.pipeline.internal.expiry.BrokerRetention;
 import io.splashdam.pipeline.internal.graph.Part;
@@ -46,16 +49,34 @@ public final class TopicRetention {
         this.paths = parts.paths();
     }
 
-    /** Returns the topics that only sources or other programs write. */
+    /** Returns the topics that only sources or other programs write, and the {@linkplain #hasSentResults sent results}. */
     Set<String> inputs() {
         Set<String> inputs = new HashSet<>(parts.namedTopics());
         parts.topics().stream()
                 .map(TopicDefinition::name)
                 .filter(this::matchesPattern)
                 .forEach(inputs::add);
-        parts.applications().forEach(each -> inputs.removeAll(each.writtenTopics()));
+        parts.applications().stream()
+                .flatMap(each -> each.writtenTopics().stream())
+                .filter(topic -> !hasSentResults(topic))
+                .forEach(inputs::remove);
         parts.parts().forEach(each -> inputs.remove(each.deadLetterTopic()));
         return new TreeSet<>(inputs);
+    }
+
+    /** Returns true for results that a sink cannot take back. They are kept like an input, because they show a recalculation what is new. */
+    boolean hasSentResults(String topic) {
+        return !paths.isTable(topic)
+                && !restoresStore(topic)
+                && parts.isWrittenOnlyBy(topic, Part::isApplication)
+                && parts.readersOf(topic).stream().map(Part::sink).anyMatch(TopicRetention::onlyAppends);
+    }
+
+    private static boolean onlyAppends(@Nullable SinkConnector sink) {
+        return sink != null
+                && !(sink instanceof ReplacingSinkConnector)
+                && !(sink instanceof KeyedSinkConnector keyed
+                        && keyed.declaredKeyFields().isPresent());
     }
 
     /** Returns the settings for a topic that is created again. The pipeline may have begun or ceased to read it as a table. */
