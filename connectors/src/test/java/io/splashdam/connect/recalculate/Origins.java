@@ -18,6 +18,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
@@ -58,7 +60,7 @@ final class Origins {
 
     private final ShopFiles input;
     private final Ledger ledger;
-    private final Splashdam splashdam;
+    private final Supplier<Splashdam> splashdam;
     private final List<String> diary;
 
     private final Set<Line> ignored = new HashSet<>();
@@ -72,6 +74,9 @@ final class Origins {
     /** The files that the last run has read, and that have not changed since. */
     private final Set<String> readFiles = new TreeSet<>();
 
+    /** The ids that the last run has read, by file. */
+    private final Map<String, List<String>> idsByFile = new TreeMap<>();
+
     private long hourOfLastNight;
 
     /** The sizes of the deliveries in the rolling export, oldest first. */
@@ -82,7 +87,7 @@ final class Origins {
             SplittableRandom random,
             ShopFiles input,
             Ledger ledger,
-            Splashdam splashdam,
+            Supplier<Splashdam> splashdam,
             List<String> diary) {
         this.random = random;
         this.exports = new SplittableRandom(~seed);
@@ -256,7 +261,7 @@ final class Origins {
     private void produce() throws SQLException {
         var order = new Line("p" + nextProduced++, knownShop(), ShopFiles.OPENING.plus(Duration.ofHours(hour)), "777");
         diary.add("produce " + order);
-        try (var writer = TopicWriter.of(splashdam, "orders", Serdes.String(), Serdes.String())) {
+        try (var writer = TopicWriter.of(splashdam.get(), "orders", Serdes.String(), Serdes.String())) {
             String json = "{\"id\":\"%s\",\"placed\":\"%s\",\"cents\":777}".formatted(order.id(), order.placed());
             var _ = writer.write(order.shop(), json, System.currentTimeMillis());
         }
@@ -384,6 +389,21 @@ final class Origins {
             onShopsReread();
         }
         readFiles.addAll(input.files.keySet());
+        idsByFile.clear();
+        input.files.forEach((file, lines) ->
+                idsByFile.put(file, lines.stream().map(Line::id).toList()));
+    }
+
+    /** Returns true if a file of a mirror has vanished with all its orders since the last run. */
+    boolean hasLostFile() {
+        Set<String> present = input.files.values().stream()
+                .flatMap(List::stream)
+                .map(Line::id)
+                .collect(Collectors.toSet());
+        return isMirror
+                && idsByFile.entrySet().stream()
+                        .anyMatch(file -> !input.files.containsKey(file.getKey())
+                                && Collections.disjoint(file.getValue(), present));
     }
 
     /** An order that stays keeps its night, and so the version of its shop. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.http.HttpSink;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
@@ -16,23 +17,26 @@ import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicReader;
+import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serdes;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
@@ -47,7 +51,10 @@ final class Year implements AutoCloseable {
 
     private final Map<String, Integer> outcomes;
     private final SplittableRandom random;
-    private final Splashdam splashdam = Splashdam.inMemory();
+
+    /** Has a sequence of its own, so that the other choices of a seed do not depend on it. */
+    private final SplittableRandom places;
+
     private final Ledger ledger = new Ledger();
     private final ShopFiles input;
     private final Origins origins;
@@ -56,9 +63,13 @@ final class Year implements AutoCloseable {
 
     private final HttpServer receiver = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final List<String> alerts = new CopyOnWriteArrayList<>();
-    private final List<String> expectedAlerts = new ArrayList<>();
-    private Set<String> processedIds = Set.of();
+    private final ExpectedAlerts expectedAlerts = new ExpectedAlerts();
 
+    /** Null if the log is in memory. */
+    private Path dataDirectory;
+
+    private Splashdam splashdam;
+    private int copies;
     private Shop shop = Shop.FIRST;
     private boolean hasNewCode;
 
@@ -66,7 +77,10 @@ final class Year implements AutoCloseable {
     Year(long seed, Path directory, Map<String, Integer> outcomes) throws IOException, SQLException {
         this.random = new SplittableRandom(seed);
         this.input = new ShopFiles(directory);
-        this.origins = new Origins(seed, random, input, ledger, splashdam, diary);
+        this.places = new SplittableRandom(seed ^ Long.MIN_VALUE);
+        this.dataDirectory = places.nextInt(3) == 0 ? directory.resolve("data") : null;
+        this.splashdam = dataDirectory == null ? Splashdam.inMemory() : Splashdam.open(dataDirectory);
+        this.origins = new Origins(seed, random, input, ledger, () -> splashdam, diary);
         this.outcomes = outcomes;
         this.isOnChange = random.nextInt(3) > 0;
         this.hasAlerts = random.nextBoolean();
@@ -88,15 +102,21 @@ final class Year implements AutoCloseable {
         checkRun(false);
         for (int month = 1; month < RUNS; month++) {
             mishap();
+            changePlace();
             origins.nextNight();
             boolean hasEdit = random.nextInt(3) == 0 && origins.editShops();
             hasEdit |= origins.deliverOrders();
             hasEdit |= random.nextInt(4) == 0 && editCode();
+            answerLostFile();
             answerCorrection();
             while (random.nextInt(hasEdit ? 3 : 8) == 0) {
                 interruptRun();
             }
+            Path backup = dataDirectory != null && places.nextInt(8) == 0 ? copyData() : null;
             checkRun(hasEdit);
+            if (backup != null) {
+                runOnCopy(backup, "older copy");
+            }
         }
     }
 
@@ -121,6 +141,7 @@ final class Year implements AutoCloseable {
         // A topic that has to keep records also keeps its partitions.
         boolean canBeCreatedAgain =
                 origins.isMirror && origins.shops == Origins.Shops.MIRROR && !origins.hasProducer && !hasAlerts;
+        int factor = shop.factor();
         shop = switch (random.nextInt(canBeCreatedAgain ? 6 : 5)) {
             case 0 -> shop.withFactor(random.nextInt(1, 4));
             case 1 -> shop.withLargeCents(300 * random.nextInt(3));
@@ -131,6 +152,9 @@ final class Year implements AutoCloseable {
         };
         diary.add(shop.toString());
         hasNewCode = true;
+        if (shop.factor() != factor) {
+            expectedAlerts.onIncomparableResults();
+        }
         return true;
     }
 
@@ -140,7 +164,13 @@ final class Year implements AutoCloseable {
         switch (random.nextInt(12)) {
             case 0, 1, 2 -> {
                 diary.add("the derived topics expire");
-                List.of("sales", "revenue", "large", "alerts").forEach(topic -> ShopFiles.expire(splashdam, topic));
+                List.of("sales", "revenue", "large").forEach(topic -> ShopFiles.expire(splashdam, topic));
+                // Only a declared retention deletes alerts. They would be sent again if their shop vanished and
+                // returned.
+                if (origins.shops != Origins.Shops.MIRROR) {
+                    ShopFiles.expire(splashdam, "alerts");
+                    expectedAlerts.onIncomparableResults();
+                }
             }
             case 3 -> origins.whileEmpty(this::runOnEmptyExport);
             case 4 -> runOnLaptop();
@@ -173,6 +203,70 @@ final class Year implements AutoCloseable {
         }
         expectLedger();
         count("second log");
+    }
+
+    private void changePlace() throws Exception {
+        int choice = places.nextInt(12);
+        if (choice == 0) {
+            diary.add("renamed pipeline");
+            expectQuestion(program().set("application.id", "store"), splashdam, "application.id");
+            count("renamed");
+        } else if (dataDirectory != null && choice == 1) {
+            runOnCopy(copyData(), "copy");
+        } else if (dataDirectory != null && choice == 2) {
+            diary.add("restore");
+            dataDirectory = copyData();
+            splashdam.close();
+            splashdam = Splashdam.open(dataDirectory);
+            expectQuestion(program(), splashdam, "accept");
+            try (Pipeline pipeline = program().build(Embedded.on(splashdam))) {
+                pipeline.accept();
+            }
+            count("restored");
+        }
+    }
+
+    private Path copyData() throws IOException {
+        splashdam.close();
+        Path copy = input.directory.resolve("data" + ++copies);
+        try (Stream<Path> files = Files.walk(dataDirectory)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(dataDirectory.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        splashdam = Splashdam.open(dataDirectory);
+        return copy;
+    }
+
+    private void runOnCopy(Path copy, String outcome) throws Exception {
+        diary.add(outcome);
+        try (Splashdam other = Splashdam.open(copy)) {
+            expectQuestion(program().set("state.dir", copy + "-state"), other, "sink.");
+        }
+        count(outcome);
+    }
+
+    /** A question changes no result. */
+    private void expectQuestion(PipelineBuilder program, Splashdam log, String answer) throws Exception {
+        try (Pipeline pipeline = program.build(Embedded.on(log))) {
+            PipelineException question = assertThrows(PipelineException.class, pipeline::run);
+            assertThat(question.reason()).as(question.getMessage()).isEqualTo(Reason.CONFLICT);
+            assertThat(question).hasMessageContaining(answer);
+        }
+        expectLedger();
+    }
+
+    /** A mirror before the alerts stops when it has lost a file, which the user has archived on purpose. */
+    private void answerLostFile() throws Exception {
+        if (hasAlerts && origins.hasLostFile()) {
+            diary.add("allow the lost file");
+            try (Pipeline pipeline = program().build(Embedded.on(splashdam))) {
+                assertThat(assertThrows(PipelineException.class, pipeline::run))
+                        .hasMessageContainingAll("it has lost", "source.orders");
+            }
+            recalculate(() -> new RecalculateOptions().allow("source.orders"));
+            count("lost file");
+        }
     }
 
     private void rereadShops() throws Exception {
@@ -272,15 +366,15 @@ final class Year implements AutoCloseable {
             count("recalculated");
         }
         origins.onRead();
-        ledger.sales().stream()
-                .filter(order -> hasAlerts && !processedIds.contains(idOf(order)))
-                .forEach(expectedAlerts::add);
-        processedIds = ledger.orders().stream().map(Year::idOf).collect(Collectors.toSet());
+        if (hasAlerts) {
+            LogClient log = Embedded.on(splashdam).unwrap(LogClient.class);
+            expectedAlerts.onRun(
+                    ledger,
+                    alerts,
+                    IntStream.range(0, log.partitionCount("alerts"))
+                            .allMatch(number -> log.beginningOffset(new TopicPartition("alerts", number)) == 0));
+        }
         expectLedger();
-    }
-
-    private static String idOf(String order) {
-        return order.substring(0, order.indexOf(','));
     }
 
     /** Returns nothing if the run has said that its results are incomplete. */
@@ -305,7 +399,7 @@ final class Year implements AutoCloseable {
         ShopFiles.Results expected = ledger.results(shop);
         assertThat(found.revenue()).containsExactlyElementsOf(expected.revenue());
         assertThat(found).isEqualTo(expected);
-        assertThat(alerts).as("alerts").containsExactlyInAnyOrderElementsOf(expectedAlerts);
+        expectedAlerts.expect(alerts);
     }
 
     private List<String> ordersInTheLog() throws IOException {
