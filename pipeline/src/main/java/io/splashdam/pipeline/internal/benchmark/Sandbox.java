@@ -50,6 +50,10 @@ public final class Sandbox {
         List<String> notes = new ArrayList<>(inputs.notes());
         notes.addAll(sinks.notes());
         real.graph().plugins().forEach(plugin -> notes.add(plugin + " is a plugin, and does not run."));
+        real.graph().applications().stream()
+                .flatMap(each -> each.outline().serializersWithOwnRegistry().stream())
+                .distinct()
+                .forEach(type -> notes.add("The program configures " + type + " itself, so it may register schemas."));
         return notes;
     }
 
@@ -60,7 +64,9 @@ public final class Sandbox {
     /** Returns the pipeline that runs in the temporary directory. */
     public PipelineDefinition definition() {
         List<Part> parts = new ArrayList<>(inputs.sources());
-        real.graph().applications().forEach(each -> parts.add(each.detached(directory.resolve("streams"), Map.of())));
+        real.graph()
+                .applications()
+                .forEach(each -> parts.add(each.detached(directory.resolve("streams"), drafts(), Map.of())));
         parts.addAll(sinks.definitions());
         var graph = new PartGraph(real.id(), parts, List.of());
         return new PipelineDefinition(settings(), graph.withTopics(topics(graph)));
@@ -88,9 +94,15 @@ public final class Sandbox {
             }
         });
         if (hasRegistry()) {
+            keys.put(RegistryClient.DRAFTS, drafts().toString());
             keys.put("broker." + REGISTRY, "127.0.0.1:0");
         }
         return PipelineSettings.of(keys, false);
+    }
+
+    /** A serde may name the real registry itself, so no serde registers its schemas. */
+    private Path drafts() {
+        return directory.resolve("drafts");
     }
 
     private boolean hasRegistry() {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Converts the JSON of a sample for a topic whose reader has a serde with a schema, such as Avro or Protobuf. The schemas are
- * registered in the registry of the benchmark. Thread-safe.
+ * Converts the JSON of a sample for a topic whose reader has a serde with a schema, such as Avro or Protobuf. The schemas stay
+ * in the directory of the benchmark. Thread-safe.
  */
 final class SchemaRecords {
     private final String topic;

@@ -1,10 +1,12 @@
 package io.splashdam.pipeline.internal.graph;
 
+import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.pipeline.TopologyOutline;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -59,14 +61,20 @@ public final class PipelineApplication implements Part {
     /**
      * Returns a copy for another log, which shares neither clients, a registry, a port nor local stores with this application.
      *
+     * @param drafts the directory for the schemas that no registry has
      * @param added further settings of the copy
      */
-    public PipelineApplication detached(Path stateDirectory, Map<String, ?> added) {
+    public PipelineApplication detached(Path stateDirectory, Path drafts, Map<String, ?> added) {
         Map<String, Object> all = new TreeMap<>(config.originals());
         all.keySet()
                 .removeIf(key ->
                         PipelineSettings.isOfClients(key) || key.matches("bootstrap\\.servers|application\\.server"));
         all.put("state.dir", stateDirectory.toString());
+        // A serde may name a registry itself, so these apply to each application.
+        all.put(RegistryClient.DRAFTS, drafts.toString());
+        all.put("auto.register.schemas", "false");
+        // The serdes of Apicurio and of AWS Glue register only if they are told to.
+        all.keySet().removeAll(List.of("apicurio.registry.auto-register", "schemaAutoRegistrationEnabled"));
         all.putAll(added);
         return new PipelineApplication(name, new StreamsConfig(all), definition);
     }

@@ -23,6 +23,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,14 +32,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the new code on an embedded broker of its own, which no client can reach. Used by one thread. */
 final class Candidate implements AutoCloseable {
-    /** A crash discards the log, and the live log has checked the sizes of the input. */
+    /** A crash discards the log, and the live log has checked the sizes of the input. Compaction would only delay the replay. */
     private static final Map<String, String> BROKER_SETTINGS = Map.of(
             "durability",
             "os",
+            "log.cleaner.enable",
+            "false",
             "log.retention.ms",
             "-1",
             "message.max.bytes",
@@ -60,6 +64,9 @@ final class Candidate implements AutoCloseable {
 
     /** Says what the log has been calculated from. It is empty if no later preview may continue the log. */
     private final String origin;
+
+    /** The stream threads add to it. */
+    private final Set<String> notes = new ConcurrentSkipListSet<>();
 
     private boolean isPrepared;
     private long reportedNs = System.nanoTime();
@@ -102,7 +109,7 @@ final class Candidate implements AutoCloseable {
             List<Long> start = new InputTopic(new Cluster(live), plan.graph().id(), topic).historyStart();
             lines.add("input " + topic + " " + live.topicId(topic) + " " + live.partitionCount(topic) + " " + start);
         }
-        lines.add("results " + plan.resultNames(any -> true));
+        lines.add("results " + plan.resultNames());
         if (LogCopier.hasSchemasInLog(plan, live)) {
             // Further input may have schemas that the copy of the registry lacks.
             lines.add("schemas " + Chain.ends(live, ClusterImage.SCHEMAS_TOPIC));
@@ -175,8 +182,11 @@ final class Candidate implements AutoCloseable {
     PipelineSummary replay() throws InterruptedException {
         Progress progress = watch.begin(continues ? "catching up" : "replaying");
         try (var instance = new PipelineInstance(definition, local, watch.signals())) {
-            var replay = new BoundedReplay(instance, Set.copyOf(plan.applicationIds()), cut.inputs(), cut.heldMs());
+            var replay = new BoundedReplay(instance, Set.copyOf(plan.applicationIds()), cut.inputs(), Map.of());
             instance.apps().forEach(app -> app.repeatClock(cut.clocks().getOrDefault(app.id(), Map.of())));
+            if (!cut.closesWindows()) {
+                instance.apps().forEach(app -> app.limitTimes(cut.times(), timeMs -> noteUnpaired(app.id(), timeMs)));
+            }
             replay.processAlone(cut.closesWindows(), () -> report(progress));
             return instance.summary();
         } catch (PipelineException e) {
@@ -185,6 +195,17 @@ final class Candidate implements AutoCloseable {
             }
             throw new PipelineException(e.reason(), "the candidate has failed: " + e.getMessage(), e.getCause());
         }
+    }
+
+    private void noteUnpaired(String applicationId, long timeMs) {
+        notes.add("application " + applicationId + " has windows or timers that the live version lacks. They stop at "
+                + Instant.ofEpochMilli(timeMs)
+                + ", where the furthest live ones are, so results around that time may differ for this reason alone");
+    }
+
+    /** Returns what the {@link #replay} has to add to the report. */
+    Set<String> notes() {
+        return notes;
     }
 
     private void report(Progress progress) {

@@ -7,7 +7,6 @@ import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.graph.PipelineSettings;
 import io.splashdam.pipeline.internal.graph.TopicDefinition;
-import io.splashdam.schemas.client.RegistryClient;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.nio.file.Path;
@@ -24,7 +23,7 @@ final class CandidateDefinition {
         PipelineDefinition given = plan.definition();
         PartGraph graph = given.graph().only(part -> !part.isSink()).map(part -> switch (part) {
             case PipelineApplication application ->
-                application.detached(stateDirectory, addedSettings(application, live, drafts));
+                application.detached(stateDirectory, drafts, addedSettings(application, live));
             case ConnectorDefinition source ->
                 new ConnectorDefinition(
                         source.name(), source.topics(), source.source(), null, ConnectSettings.defaults());
@@ -39,15 +38,9 @@ final class CandidateDefinition {
         return new PipelineDefinition(PipelineSettings.of(keys, false), graph.withTopics(newTopics));
     }
 
-    private static Map<String, Object> addedSettings(PipelineApplication application, LogClient live, Path drafts) {
+    private static Map<String, Object> addedSettings(PipelineApplication application, LogClient live) {
         Map<String, Object> added = new TreeMap<>(application.config().originals());
         added.keySet().removeIf(key -> !PipelineSettings.isOfRegistry(key));
-        // A serde may name a registry itself, so this applies to each application.
-        added.put(RegistryClient.DRAFTS, drafts.toString());
-        if (added.containsKey(RegistryClient.URL)) {
-            // This is for the default serdes of other libraries.
-            added.put("auto.register.schemas", "false");
-        }
         // Stream time and timers belong to tasks, so the candidate gets the tasks of the live version.
         var stored = new StoredApplication(live, application.id());
         if (!stored.hasTasksOfOneThread() && (live.hasGroups() || stored.hasRecords())) {

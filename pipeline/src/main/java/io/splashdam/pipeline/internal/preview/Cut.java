@@ -1,5 +1,7 @@
 package io.splashdam.pipeline.internal.preview;
 
+import io.splashdam.pipeline.Recalculation.Obstacle;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,20 +11,20 @@ import java.util.Set;
  *
  * @param inputs the end of each partition, by input topic
  * @param processed those of the inputs that the live version reads
- * @param heldMs the event time that the live windows had not passed, by topic
+ * @param times how far the live operators had come, by application id
  * @param clocks how far the wall clock had advanced the live timers, by application id
  * @param closesWindows true if the live version has closed its last windows here
  * @param results by the topics that exist in the live log
- * @param notes sentences about input before the cut that the live version has yet to process
+ * @param obstacles the input before the cut whose results the live version has yet to write
  */
 record Cut(
         Map<String, List<Long>> inputs,
         Set<String> processed,
-        Map<String, Long> heldMs,
+        Map<String, StoredApplication.Progress> times,
         Map<String, Map<String, Long>> clocks,
         boolean closesWindows,
         Map<String, ResultEnds> results,
-        List<String> notes) {
+        List<Obstacle> obstacles) {
 
     /**
      * Locates the cut in a topic with live results. The records between the two offsets of a partition are <i>unsettled</i>.

@@ -1,5 +1,6 @@
 package io.splashdam.pipeline.internal.preview;
 
+import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.UnknownApplication;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
@@ -11,10 +12,10 @@ import io.splashdam.pipeline.internal.recalculate.Commits;
 import io.splashdam.pipeline.internal.reset.Request;
 import io.splashdam.pipeline.internal.reset.Stopped;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.log.LogClient.Commit;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,127 +25,85 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds the {@link Cut} while the live version may be writing. It notes the ends of the results before the cut, and again when all stages
- * have passed it. Used once, by one thread.
+ * Finds the {@link Cut} while the live version may be writing. Each of its parts is read from the log, and none depends on a wait. Used once,
+ * by one thread.
  *
  * <pre>
- *   results that follow their input                settled ─► cut ─► passed ─► complete
- *   results that wait for event time    settled ─► wait ────► cut ─► two waits ─► passed ─► complete
+ *   at rest      settled ─► commits ─► complete
+ *   otherwise    settled ─► commits ─► arrived input ─► all stages have passed it ─► later commits ─► complete
  * </pre>
  */
 final class CutReader {
-    private static final int MAX_WAITS_FOR_HOLD = 3;
-
     private final PreviewPlan plan;
     private final LiveLog live;
     private final Watch watch;
     private final LiveProgress progress;
-    private final Set<String> prompt;
-    private final Set<String> waiting;
-    private final Duration wait;
 
-    // The parts of the cut that have been found so far.
-    private final Map<String, List<Long>> settled = new HashMap<>();
-    private final Map<String, List<Long>> complete = new HashMap<>();
-    private Map<String, List<Long>> processed = Map.of();
-    private Map<String, Long> heldMs = Map.of();
-    private List<Lag> lags = List.of();
+    /**
+     * Holds what the live log has shown without a wait.
+     *
+     * @param commits include the transactions of all settled results
+     * @param isAtRest true if the commits account for exactly the results between the two ends
+     */
+    private record Reading(
+            Map<String, List<Long>> settled,
+            Commits commits,
+            Map<String, List<Long>> complete,
+            Map<String, List<Long>> processed,
+            List<Lag> lags,
+            boolean isAtRest) {}
 
     CutReader(PreviewPlan plan, LiveLog live, Watch watch) {
         this.plan = plan;
         this.live = live;
         this.watch = watch;
         this.progress = new LiveProgress(plan, live, watch);
-        this.prompt = plan.resultNames(topic -> !topic.waitsForEventTime());
-        this.waiting = plan.resultNames(ResultTopic::waitsForEventTime);
-        this.wait = plan.graph().applications().stream()
-                .map(each -> each.outline().waitForLateRecords())
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
     }
 
     Cut read() throws InterruptedException {
-        boolean isRunning = isRunning();
-        boolean hasWaits = isRunning && !waiting.isEmpty();
-        if (isRunning) {
-            watch.begin("waiting for the live version");
+        Reading first = readOnce();
+        if (first.isAtRest || !isRunning()) {
+            return atCommits(first);
         }
-        noteSettled(waiting);
-        if (hasWaits) {
-            awaitEarliestHold();
+        watch.begin("waiting for the live version");
+        // Tasks that commit apart are at different times, so a replay of only their input would have another order than
+        // the live one.
+        Map<String, List<Long>> arrived = progress.logEnds(first.processed.keySet());
+        if (progress.awaitPassed(arrived, first.commits)) {
+            Commits later = progress.commits();
+            return toCut(first, arrived, later, progress.logEnds(plan.resultNames()), List.of());
         }
-        Map<String, List<Long>> between = progress.logEnds(progress.topicsBetween(progress.commits()));
-        noteSettled(prompt);
+        // A part is paused or stuck.
+        Reading last = readOnce();
+        return last.isAtRest || !last.lags.isEmpty() ? atCommits(last) : read();
+    }
+
+    private Reading readOnce() throws InterruptedException {
+        Map<String, List<Long>> betweenBefore = progress.logEnds(progress.topicsBetween(progress.commits()));
+        Map<String, List<Long>> settled = new HashMap<>();
+        plan.resultNames().forEach(topic -> settled.put(topic, Chain.ends(live.client(), topic)));
+        List<Lag> lags = new ArrayList<>(awaitCommitsOfSettled());
         Commits commits = progress.commits();
-        cutAt(commits);
-        if (isRunning && !isAtRest(between)) {
-            cutAtArrivedInput();
-        }
-        if (hasWaits && lags.isEmpty()) {
-            // A task takes the time of the other tasks after at most two waits.
-            progress.pause(wait.multipliedBy(2));
-            lags = progress.awaitPassed(processed);
-            complete.putAll(progress.logEnds(waiting));
-        }
-        return toCut(commits);
+        Map<String, List<Long>> complete = progress.logEnds(plan.resultNames());
+        Map<String, List<Long>> processed = Chain.byTopic(live.client(), plan.inputs(), commits.greatest());
+        Map<String, List<Long>> between = progress.logEnds(progress.topicsBetween(commits));
+        lags.addAll(progress.lags(commits, processed));
+        lags.addAll(progress.lags(commits, between));
+        lags.addAll(progress.unfinished(commits));
+        return new Reading(
+                settled, commits, complete, processed, lags, lags.isEmpty() && between.equals(betweenBefore));
     }
 
-    /**
-     * The replay holds all tasks at the earliest hold, which some live tasks have passed already. That hold advances within a wait,
-     * but a busy task commits it later. The time is limited, because a partition may stay behind the others.
-     */
-    private void awaitEarliestHold() throws InterruptedException {
-        Commits before = progress.commits();
-        if (heldMs(before).isEmpty()) {
-            return;
+    /** On a cluster, the results of a transaction can be visible before its offsets. Without transactions, they always are. */
+    private List<Lag> awaitCommitsOfSettled() throws InterruptedException {
+        plan.liveIds().forEach(live.client()::committedOffsets);
+        if (plan.graph().applications().stream().allMatch(each -> each.outline().isExactlyOnce()) || !isRunning()) {
+            return List.of();
         }
-        Map<String, Long> passedMs = new HashMap<>();
-        before.byApplication()
-                .values()
-                .forEach(own -> own.forEach((partition, commit) -> passedMs.merge(
-                        partition.topic(), commit.heldMs().orElseGet(commit::partitionTimeMs), Math::max)));
-        for (int waits = 0; waits < MAX_WAITS_FOR_HOLD; waits++) {
-            progress.pause(wait);
-            if (heldMs(progress.commits()).entrySet().stream()
-                    .allMatch(held -> held.getValue() >= passedMs.getOrDefault(held.getKey(), Long.MIN_VALUE))) {
-                return;
-            }
-        }
-    }
-
-    private void cutAt(Commits commits) {
-        complete.putAll(progress.logEnds(settled.keySet()));
-        processed = Chain.byTopic(live.client(), plan.inputs(), commits.greatest());
-        heldMs = heldMs(commits);
-        lags = Stream.of(processed, progress.logEnds(progress.topicsBetween(commits)))
-                .flatMap(ends -> progress.lags(commits, ends).stream())
-                .toList();
-    }
-
-    /**
-     * Returns true if the results are exactly those of the commits. On a cluster, that requires all input to be processed, because
-     * the results of a transaction can be visible before its offsets.
-     *
-     * @param between the ends of the topics between the stages before the commits were read
-     */
-    private boolean isAtRest(Map<String, List<Long>> between) {
-        return lags.isEmpty()
-                && between.equals(progress.logEnds(between.keySet()))
-                && (!live.client().hasGroups() || processed.equals(progress.logEnds(processed.keySet())));
-    }
-
-    /** Tasks that commit apart are at different times, so a replay of only their input would have another order than the live one. */
-    private void cutAtArrivedInput() throws InterruptedException {
-        Map<String, List<Long>> arrived = progress.logEnds(processed.keySet());
-        lags = progress.awaitPassed(arrived);
-        if (lags.isEmpty()) {
-            processed = arrived;
-            heldMs(progress.commits()).forEach((topic, timeMs) -> heldMs.merge(topic, timeMs, Math::min));
-        } else {
-            // The live version has a backlog, or a part is paused.
-            lags = progress.awaitPassed(processed);
-        }
-        complete.putAll(progress.logEnds(settled.keySet()));
+        Map<String, List<Long>> arrived = progress.logEnds(plan.inputs());
+        return progress.awaitPassed(arrived, progress.commits())
+                ? List.of()
+                : progress.lags(progress.commits(), arrived);
     }
 
     private boolean isRunning() {
@@ -159,38 +118,48 @@ final class CutReader {
         }
     }
 
-    private void noteSettled(Set<String> topics) {
-        topics.forEach(topic -> settled.put(topic, Chain.ends(live.client(), topic)));
+    private Cut atCommits(Reading reading) {
+        return toCut(reading, reading.processed, reading.commits, reading.complete, reading.lags);
     }
 
-    private static Map<String, Long> heldMs(Commits commits) {
-        Map<String, Long> leastMs = commits.leastMs(Commit::heldMs);
-        commits.leastMs(Commit::awaitedMs).forEach((topic, timeMs) -> leastMs.merge(topic, timeMs, Math::min));
-        return leastMs;
-    }
-
-    private Cut toCut(Commits commits) {
+    private Cut toCut(
+            Reading reading,
+            Map<String, List<Long>> processed,
+            Commits later,
+            Map<String, List<Long>> complete,
+            List<Lag> lags) {
         LogClient log = live.client();
         Map<String, List<Long>> inputs = new TreeMap<>(processed);
         // Global tables have no offsets, and the live version may lack an input.
         plan.inputs().forEach(topic -> inputs.computeIfAbsent(topic, any -> Chain.ends(log, topic)));
         Map<String, ResultEnds> results = new HashMap<>();
         complete.forEach((topic, ends) -> results.put(
-                topic, new ResultEnds(log.topicId(topic), Objects.requireNonNull(settled.get(topic)), ends)));
-        List<String> notes = lags.stream()
-                .filter(lag -> Chain.count(log, lag.topic(), lag.offsets(), lag.ends()) > 0)
-                .map(lag -> "the live application " + lag.applicationId() + " has yet to read records of topic "
-                        + lag.topic()
-                        + ", so their results count as differences; repeat the preview when it has caught up")
-                .toList();
+                topic, new ResultEnds(log.topicId(topic), Objects.requireNonNull(reading.settled.get(topic)), ends)));
+        Map<String, StoredApplication.Progress> times = new HashMap<>();
+        reading.commits
+                .byApplication()
+                .forEach((id, atCut) -> times.put(
+                        id,
+                        new StoredApplication.Progress(
+                                new StoredApplication(log, id).definitions(),
+                                atCut,
+                                later.byApplication().getOrDefault(id, atCut))));
         return new Cut(
                 inputs,
                 processed.keySet(),
-                heldMs,
-                commits.clocks(log),
+                times,
+                reading.commits.clocks(log),
                 ClosedWindows.areClosedAt(
                         processed, new PipelineRecords(log, plan.graph().id())),
                 results,
-                notes);
+                lags.stream()
+                        .filter(lag -> lag.hasWork(log))
+                        .map(lag -> new Obstacle(
+                                "topic." + lag.topic(),
+                                "the live application " + lag.applicationId()
+                                        + " has yet to process some of its records, whose results would count as differences;"
+                                        + " let it catch up first",
+                                true))
+                        .toList());
     }
 }

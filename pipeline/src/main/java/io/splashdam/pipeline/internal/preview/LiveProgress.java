@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.internal.recalculate.Chain;
 import io.splashdam.pipeline.internal.recalculate.Commits;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,13 +14,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Follows the commits of the live applications, and waits until they have processed some input. Used by one thread. */
 final class LiveProgress {
-    /** A part that takes longer is paused or has a backlog. The report then says what it has yet to read. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    /** A part that commits no progress for this long is paused or stuck. The preview then stops, and says what that part has yet to read. */
+    private static final Duration MAX_STANDSTILL = Duration.ofSeconds(15);
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(20);
 
@@ -29,9 +33,38 @@ final class LiveProgress {
     private final PreviewPlan plan;
     private final LiveLog live;
     private final Watch watch;
+    private final Map<String, Predicate<Commit>> unfinishedTests = new HashMap<>();
 
-    /** Describes an application that has not reached the ends of a topic. */
-    record Lag(String applicationId, String topic, Map<TopicPartition, Long> offsets, List<Long> ends) {}
+    /** Describes an application that has not written all results of a topic. */
+    sealed interface Lag {
+        String applicationId();
+
+        String topic();
+
+        /** Returns false if only markers and aborted records are left. */
+        boolean hasWork(LogClient log);
+    }
+
+    private record Unread(String applicationId, String topic, Map<TopicPartition, Long> offsets, List<Long> ends)
+            implements Lag {
+        @Override
+        public boolean hasWork(LogClient log) {
+            return Chain.count(log, topic, offsets, ends) > 0;
+        }
+    }
+
+    /** Names a partition whose task has committed a time, but not yet all results that are due by then. */
+    private record Unfinished(String applicationId, TopicPartition partition) implements Lag {
+        @Override
+        public String topic() {
+            return partition.topic();
+        }
+
+        @Override
+        public boolean hasWork(LogClient log) {
+            return true;
+        }
+    }
 
     LiveProgress(PreviewPlan plan, LiveLog live, Watch watch) {
         this.plan = plan;
@@ -45,7 +78,7 @@ final class LiveProgress {
 
     /** Returns the repartition topics, and the topics between the applications. The commits name them, because the live code is unknown. */
     Set<String> topicsBetween(Commits commits) {
-        Set<String> results = plan.resultNames(any -> true);
+        Set<String> results = plan.resultNames();
         Set<String> between = new TreeSet<>();
         commits.byApplication()
                 .forEach((id, own) -> own.keySet().stream()
@@ -85,10 +118,29 @@ final class LiveProgress {
                             .anyMatch(number -> offsets.getOrDefault(new TopicPartition(topic, number), 0L)
                                     < topicEnds.get(number));
                     if (isBehind && !offsets.isEmpty() && mayRead(id, topic)) {
-                        lags.add(new Lag(id, topic, offsets, topicEnds));
+                        // Further input of the other partitions is no progress.
+                        offsets.replaceAll((partition, offset) -> partition.partition() < topicEnds.size()
+                                ? Math.min(offset, topicEnds.get(partition.partition()))
+                                : 0);
+                        lags.add(new Unread(id, topic, offsets, topicEnds));
                     }
                 }));
         return lags;
+    }
+
+    /** Returns the tasks that have committed while they were closing windows or firing timers. */
+    List<Lag> unfinished(Commits commits) {
+        List<Lag> found = new ArrayList<>();
+        commits.byApplication().forEach((id, own) -> {
+            Predicate<Commit> isUnfinished = unfinishedTests.computeIfAbsent(
+                    id, _ -> new StoredApplication(live.client(), id).unfinishedCommits());
+            own.forEach((partition, commit) -> {
+                if (isUnfinished.test(commit) && mayRead(id, partition.topic())) {
+                    found.add(new Unfinished(id, partition));
+                }
+            });
+        });
+        return found;
     }
 
     /** An application keeps its commits in a topic that it has read before an earlier edit. */
@@ -99,40 +151,40 @@ final class LiveProgress {
                         .anyMatch(part -> part.id().equals(id));
     }
 
-    /** Waits until some input has passed all stages. Returns what is left after the timeout. */
-    List<Lag> awaitPassed(Map<String, List<Long>> inputs) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        List<Lag> lags = awaitReached(inputs, deadlineNs);
+    /** Waits until some input, and all that was due at some commits, has passed all stages. Returns false if a stage stands still. */
+    boolean awaitPassed(Map<String, List<Long>> inputs, Commits atCut) throws InterruptedException {
+        List<Lag> closing = unfinished(atCut);
+        boolean hasPassed = awaitNone(commits -> {
+            closing.retainAll(unfinished(commits));
+            return Stream.concat(closing.stream(), lags(commits, inputs).stream())
+                    .toList();
+        });
         Set<String> between = topicsBetween(commits());
         Map<String, List<Long>> reached = Map.of();
         // A record passes each topic at most once, so further input does not prolong the wait.
-        for (int round = 0; round < between.size() && lags.isEmpty(); round++) {
+        for (int round = 0; round < between.size() && hasPassed; round++) {
             Map<String, List<Long>> ends = logEnds(between);
             if (ends.equals(reached)) {
                 break;
             }
-            lags = awaitReached(ends, deadlineNs);
+            hasPassed = awaitNone(commits -> lags(commits, ends));
             reached = ends;
         }
-        return lags;
+        return hasPassed;
     }
 
-    private List<Lag> awaitReached(Map<String, List<Long>> ends, long deadlineNs) throws InterruptedException {
-        List<Lag> lags = lags(commits(), ends);
-        while (!lags.isEmpty() && System.nanoTime() - deadlineNs < 0) {
-            pause(live.isSnapshot() ? SNAPSHOT_INTERVAL : CHECK_INTERVAL);
-            lags = lags(commits(), ends);
-        }
-        return lags;
-    }
-
-    /** Lets the live version continue for some time. */
-    void pause(Duration time) throws InterruptedException {
-        live.release();
-        long deadlineNs = System.nanoTime() + time.toNanos();
-        while (System.nanoTime() - deadlineNs < 0) {
+    private boolean awaitNone(Function<Commits, List<Lag>> findLags) throws InterruptedException {
+        long changedNs = System.nanoTime();
+        Set<Lag> lags = Set.copyOf(findLags.apply(commits()));
+        while (!lags.isEmpty() && System.nanoTime() - changedNs < MAX_STANDSTILL.toNanos()) {
             watch.expectNoStop();
-            Thread.sleep(CHECK_INTERVAL);
+            Duration interval = live.isSnapshot() ? SNAPSHOT_INTERVAL : CHECK_INTERVAL;
+            live.release();
+            Thread.sleep(interval);
+            Set<Lag> next = Set.copyOf(findLags.apply(commits()));
+            changedNs = next.equals(lags) ? changedNs : System.nanoTime();
+            lags = next;
         }
+        return lags.stream().noneMatch(lag -> lag.hasWork(live.client()));
     }
 }

@@ -67,7 +67,7 @@ record LogCopier(PreviewPlan plan, Cut cut, LogClient live, LogClient local, Wat
     /** Returns the topics of the candidate that exist in the live log. */
     private Set<String> liveTopics() {
         Set<String> topics = plan.graph().namedTopics();
-        topics.addAll(plan.resultNames(any -> true));
+        topics.addAll(plan.resultNames());
         topics.retainAll(plan.existing());
         return topics;
     }

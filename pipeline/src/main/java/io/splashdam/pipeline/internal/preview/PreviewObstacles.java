@@ -31,11 +31,15 @@ final class PreviewObstacles {
         this.fingerprints = new Fingerprints(plan.definition());
     }
 
-    /** Throws a {@link PipelineException} with the obstacles that are not allowed. Returns a note for each allowed one. */
-    List<String> expectOnly(Set<String> allowed) {
+    List<Obstacle> find() {
         plan.graph().parts(Part::isSource).forEach(this::checkSource);
         plan.inputs().forEach(this::checkInput);
         plan.graph().applications().forEach(this::checkApplication);
+        return found;
+    }
+
+    /** Throws a {@link PipelineException} with the obstacles that are not allowed. Returns a note for each allowed one. */
+    static List<String> expectOnly(List<Obstacle> found, Set<String> allowed) {
         List<Obstacle> left = found.stream()
                 .filter(each -> !each.canBeAllowed() || !allowed.contains(each.name()))
                 .distinct()
@@ -87,6 +91,12 @@ final class PreviewObstacles {
 
     private void checkApplication(PipelineApplication part) {
         part.outline().calls().forEach(call -> add(part, call + " would be called again for all records"));
+        part.outline()
+                .serializersWithOwnRegistry()
+                .forEach(type -> add(
+                        part,
+                        "the program configures " + type
+                                + " itself, so it may register schemas; turn its automatic registration off"));
         if (part.outline().hasDelay()) {
             add(part, "it would delay the old results once more, so they may be missing");
         }

@@ -29,7 +29,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -160,17 +159,16 @@ record PreviewPlan(
 
     /** Returns the ids of the live applications whose results may be compared. */
     List<String> liveIds() {
-        Set<String> compared = resultNames(any -> true);
+        Set<String> compared = resultNames();
         return Stream.concat(
                         applicationIds().stream(),
                         formerIds().stream().filter(id -> !Collections.disjoint(formerOutputs(id), compared)))
                 .toList();
     }
 
-    /** Returns the names of some of the results that exist in the live log. */
-    Set<String> resultNames(Predicate<ResultTopic> isSelected) {
+    /** Returns the names of the results that exist in the live log. */
+    Set<String> resultNames() {
         return results.stream()
-                .filter(isSelected)
                 .map(ResultTopic::name)
                 .filter(existing::contains)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -186,7 +184,7 @@ record PreviewPlan(
         }
         for (String id : formerIds()) {
             Set<String> left = new TreeSet<>(formerOutputs(id));
-            left.removeAll(resultNames(any -> true));
+            left.removeAll(resultNames());
             left.forEach(topic ->
                     notes.add("topic " + topic + " is not compared, because this version has no application " + id));
         }

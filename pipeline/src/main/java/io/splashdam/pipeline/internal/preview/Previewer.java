@@ -4,6 +4,7 @@ import io.splashdam.broker.failure.FailureText;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.Preview;
+import io.splashdam.pipeline.Recalculation.Obstacle;
 import io.splashdam.pipeline.internal.graph.PipelineDefinition;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
 import io.splashdam.pipeline.internal.reread.InputTopic;
@@ -12,10 +13,12 @@ import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.pipeline.internal.task.SinkDecoder;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Takes the steps of a preview. Used once, by one thread. */
 public final class Previewer {
@@ -37,12 +40,18 @@ public final class Previewer {
         Path path = Objects.requireNonNullElseGet(request.directory(), () -> Path.of(definition.id() + "-preview"));
         try {
             PreviewPlan plan = PreviewPlan.read(definition, live.client(), request.keyFields());
-            notes.addAll(new PreviewObstacles(plan, live.client()).expectOnly(request.allowed()));
-            notes.addAll(plan.notes());
+            List<Obstacle> obstacles = new PreviewObstacles(plan, live.client()).find();
+            var _ = PreviewObstacles.expectOnly(obstacles, request.allowed());
             try (PreviewDirectory directory = PreviewDirectory.open(path)) {
-                return run(plan, directory);
+                Cut cut = new CutReader(plan, live, watch).read();
+                notes.addAll(PreviewObstacles.expectOnly(
+                        Stream.concat(obstacles.stream(), cut.obstacles().stream())
+                                .toList(),
+                        request.allowed()));
+                notes.addAll(plan.notes());
+                return run(plan, cut, directory);
             }
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             throw new PipelineException(
                     PipelineException.Reason.FAILED,
                     "the preview cannot write its files: " + FailureText.of(e) + "; choose another directory with "
@@ -53,15 +62,15 @@ public final class Previewer {
         }
     }
 
-    private Preview run(PreviewPlan plan, PreviewDirectory directory) throws IOException, InterruptedException {
-        Cut cut = new CutReader(plan, live, watch).read();
-        notes.addAll(cut.notes());
+    private Preview run(PreviewPlan plan, Cut cut, PreviewDirectory directory)
+            throws IOException, InterruptedException {
         try (var candidate = new Candidate(directory, plan, cut, live.client(), watch, request.startsAgain())) {
             candidate.copyInput(live.client());
             // A nightly run may need its data directory meanwhile.
             live.release();
             PipelineSummary summary = candidate.replay();
             summary.applications().forEach(this::noteLostRecords);
+            notes.addAll(candidate.notes());
             if (candidate.continues()) {
                 notes.add(
                         "this preview continues an earlier one; if a library, or a file or variable that a function reads, has changed since, use "
@@ -74,7 +83,7 @@ public final class Previewer {
                 var texts = new RecordTexts(plan.graph().formatsOf(topic.name()), decoder);
                 var original = new InputTopic(new Cluster(live.client()), definition.id(), topic.name());
                 Sides sides = Sides.of(topic, cut.results().get(topic.name()), original, candidate.log(), texts);
-                topics.add(compare(topic, sides, new Differences(topic, texts, request.changes())));
+                topics.add(compare(topic, sides, new Differences(topic, texts, request.changes()), directory.replay()));
             }
             topics.forEach(this::noteUncompared);
             long replayed = summary.applications().stream()
@@ -99,13 +108,14 @@ public final class Previewer {
         }
     }
 
-    private Preview.Topic compare(ResultTopic topic, Sides sides, Differences differences) throws IOException {
+    private Preview.Topic compare(ResultTopic topic, Sides sides, Differences differences, Path files)
+            throws IOException {
         if (!topic.isTable()) {
-            try (var events = new EventComparison(sides, differences)) {
+            try (var events = new EventComparison(sides, differences, files)) {
                 return differences.report(events.compare(watch));
             }
         }
-        try (var rows = new RowComparison(sides, differences)) {
+        try (var rows = new RowComparison(sides, differences, files)) {
             Preview.Counts counts = rows.compare(watch);
             if (!topic.keyFields().isEmpty() && !rows.hasNamedRows() && counts.candidate() > 0) {
                 notes.add("topic " + topic.name()

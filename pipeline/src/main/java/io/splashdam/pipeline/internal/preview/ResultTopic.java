@@ -14,25 +14,21 @@ import org.jspecify.annotations.Nullable;
  * @param isTable true if only the last value of each key counts, and false if each record is an event
  * @param keyFields the fields of a value that are its key; empty for the key of the record
  * @param mayHideRows true if several rows of a table may have the same key here
- * @param waitsForEventTime true if the live version writes a result some time after its input
  */
-record ResultTopic(
-        String name, boolean isTable, List<String> keyFields, boolean mayHideRows, boolean waitsForEventTime) {
+record ResultTopic(String name, boolean isTable, List<String> keyFields, boolean mayHideRows) {
     /** @param given the key fields that the user has named, or null */
     static ResultTopic of(String name, PartGraph graph, boolean isCompacted, @Nullable List<String> given) {
         RecordPaths paths = graph.paths();
-        boolean waits = paths.waitsForEventTime(name) || graph.writersOf(name).isEmpty();
         Optional<List<String>> keyFields = Optional.ofNullable(given).or(() -> keyFieldsOfSinks(name, graph));
         if (keyFields.isPresent() || isCompacted || paths.isTable(name)) {
-            return new ResultTopic(name, true, keyFields.orElse(List.of()), false, waits);
+            return new ResultTopic(name, true, keyFields.orElse(List.of()), false);
         }
         RecordPaths.Output output = paths.outputTo(name);
         return new ResultTopic(
                 name,
                 output != RecordPaths.Output.EVENTS,
                 List.of(),
-                output == RecordPaths.Output.UPDATES_WITH_NEW_KEYS,
-                waits);
+                output == RecordPaths.Output.UPDATES_WITH_NEW_KEYS);
     }
 
     private static Optional<List<String>> keyFieldsOfSinks(String topic, PartGraph graph) {

@@ -8,10 +8,13 @@ import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.index.DigestTable;
 import io.splashdam.pipeline.internal.index.Digester;
 import io.splashdam.pipeline.internal.preview.Results.Result;
+import io.splashdam.pipeline.internal.preview.RowTable.Origin;
 import io.splashdam.pipeline.internal.preview.RowTable.Outcome;
 import io.splashdam.pipeline.internal.preview.RowTable.Side;
+import io.splashdam.pipeline.internal.preview.RowTable.Update;
 import io.splashdam.pipeline.internal.reread.RecordFile;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
@@ -25,10 +28,16 @@ final class RowComparison implements AutoCloseable {
     private final Sides sides;
     private final Differences differences;
     private final RowTable rows = new RowTable();
+
+    /** The updates of the keys for which the table has had no room. */
+    private final Buckets further;
+
     private final Digester digester = new Digester();
     private boolean hasNamedRows;
 
-    RowComparison(Sides sides, Differences differences) {
+    /** @param directory takes a temporary file */
+    RowComparison(Sides sides, Differences differences, Path directory) {
+        this.further = new Buckets(directory, Update.NUMBERS, sides.maxCount());
         this.sides = sides;
         this.differences = differences;
     }
@@ -37,9 +46,15 @@ final class RowComparison implements AutoCloseable {
         String topic = sides.candidate().topic();
         Runnable onRecord = watch.counting("comparing " + topic, sides.maxCount());
         sides.candidate()
-                .forEach(onRecord, result -> rows.addCandidate(keyOf(result), result, sides.mayHaveExpired(result)));
-        sides.settled().forEach(onRecord, result -> rows.addSettled(keyOf(result), result));
-        sides.unsettled().forEach(onRecord, result -> rows.addUnsettled(keyOf(result), result));
+                .forEach(
+                        onRecord,
+                        result -> add(sides.mayHaveExpired(result) ? Origin.OLD_CANDIDATE : Origin.CANDIDATE, result));
+        sides.settled().forEach(onRecord, result -> add(Origin.SETTLED, result));
+        sides.unsettled().forEach(onRecord, result -> add(Origin.UNSETTLED, result));
+        for (Buckets.Bucket bucket : further.all()) {
+            watch.expectNoStop();
+            rows.addAll(bucket);
+        }
 
         long same = rows.count(Outcome.SAME);
         long changed = rows.count(Outcome.CHANGED);
@@ -58,6 +73,15 @@ final class RowComparison implements AutoCloseable {
             list(watch.counting("listing the differences in " + topic, sides.maxCount()));
         }
         return counts;
+    }
+
+    private void add(Origin origin, Result result) {
+        Update update = Update.of(origin, keyOf(result), result);
+        if (rows.hasRoomFor(update.key())) {
+            rows.add(update);
+        } else {
+            update.write(further.add(update.key().high()));
+        }
     }
 
     /** Returns true if any value has had the key fields. */
@@ -120,7 +144,8 @@ final class RowComparison implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         rows.close();
+        further.close();
     }
 }

@@ -40,6 +40,11 @@ public final class RecordBag implements AutoCloseable {
         }
     }
 
+    /** Makes room for this many hashes at once, which is faster than growing in steps. */
+    public void reserve(long count) {
+        counts.reserve(count);
+    }
+
     /** Adds a hash, and returns how often it has been added before. */
     public long add(long hash) {
         size++;

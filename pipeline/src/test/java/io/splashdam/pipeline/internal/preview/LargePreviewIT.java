@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.backup.DurableFiles;
 import io.splashdam.broker.process.JavaCommand;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.pipeline.Pipeline;
@@ -38,16 +39,28 @@ class LargePreviewIT {
     @Test
     void memoryDoesNotDependOnTheResults(@TempDir Path temp) throws Exception {
         int customers = Integer.getInteger("preview.customers", Soak.size(2_500_000, 20_000));
-        for (String step : List.of("write", "run", "same", "changed")) {
-            List<String> command =
-                    JavaCommand.withClassPath(JavaCommand.CLASS_PATH, "-Xmx256m", "-XX:TieredStopAtLevel=4");
-            command.addAll(List.of(getClass().getName(), step, temp.toString(), String.valueOf(customers)));
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-            System.out.println(output);
-            assertThat(process.waitFor()).as(output).isZero();
+        for (int round = 1; round <= Integer.getInteger("preview.rounds", 1); round++) {
+            Path folder = temp.resolve("round");
+            var _ = secondsOf("write", folder, customers);
+            double first = secondsOf("run", folder, customers);
+            double same = secondsOf("same", folder, customers);
+            double changed = secondsOf("changed", folder, customers);
+            System.out.printf(
+                    "%,d records: first run %.1f s, preview %.1f s (%.2f), preview that lists all results as differences %.1f s (%.2f)%n",
+                    INVOICES_PER_CUSTOMER * customers, first, same, same / first, changed, changed / first);
+            DurableFiles.deleteTree(folder);
         }
+    }
+
+    private static double secondsOf(String step, Path folder, int customers) throws Exception {
+        List<String> command = JavaCommand.withClassPath(JavaCommand.CLASS_PATH, "-Xmx256m", "-XX:TieredStopAtLevel=4");
+        command.addAll(List.of(LargePreviewIT.class.getName(), step, folder.toString(), String.valueOf(customers)));
+        long startNs = System.nanoTime();
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        System.out.print(output);
+        assertThat(process.waitFor()).as(output).isZero();
+        return (System.nanoTime() - startNs) / 1e9;
     }
 
     public static void main(String[] arguments) throws Exception {

@@ -31,6 +31,7 @@ import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,17 +39,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.Serializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -268,6 +274,34 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
+    void moreResultsThanOneBucketHasAreCompared() throws Exception {
+        int rowsPerKey = 2 * Buckets.ENTRIES_PER_BUCKET / KEYS;
+        int rows = rowsPerKey * KEYS;
+        IntFunction<PipelineBuilder> version = first -> pipeline(builder -> {
+            var numbers = in(builder)
+                    .<String, String>flatMap((key, value) -> IntStream.range(first, first + rowsPerKey)
+                            .mapToObj(number -> KeyValue.pair(key + "/" + number, number == 7 ? "v" + first : value))
+                            .toList());
+            numbers.to("events");
+            numbers.to("rows");
+        });
+        process(version.apply(0), "a", 1);
+        List<Preview.Change> changes = new ArrayList<>();
+
+        Preview preview =
+                preview(version.apply(1), new PreviewOptions().key("rows").onChange(changes::add));
+
+        assertThat(preview.topic("rows").counts())
+                .isEqualTo(new Counts(rows, rows, rows - 2 * KEYS, KEYS, KEYS, KEYS, 0, 0));
+        assertThat(preview.topic("events").counts())
+                .isEqualTo(new Counts(rows, rows, rows - 2 * KEYS, 0, 2 * KEYS, 2 * KEYS, 0, 0));
+        assertThat(changes)
+                .hasSize(7 * KEYS)
+                .doesNotHaveDuplicates()
+                .allMatch(change -> change.key().matches("k\\d+/(0|7|" + rowsPerKey + ")"));
+    }
+
+    @Test
     void expiredResultsAreNoDifferenceButExpiredInputIsAnObstacle() throws Exception {
         PipelineBuilder copy = pipeline(builder -> in(builder).to("out"));
         write("a", 1);
@@ -361,6 +395,50 @@ class PreviewIT extends SavedStateFixture {
         }
     }
 
+    /** Stands for a serde of another library that the settings name, and notes whether that one would register schemas. */
+    public static final class Foreign implements Serde<String> {
+        private boolean registers;
+
+        @Override
+        public void configure(Map<String, ?> settings, boolean isKey) {
+            registers = !"false".equals(settings.get("auto.register.schemas"))
+                    || settings.containsKey("apicurio.registry.auto-register");
+        }
+
+        @Override
+        public Serializer<String> serializer() {
+            return (topic, text) -> {
+                HAS_REGISTERED.compareAndSet(false, registers);
+                return TEXT.serializer().serialize(topic, text);
+            };
+        }
+
+        @Override
+        public Deserializer<String> deserializer() {
+            return TEXT.deserializer();
+        }
+    }
+
+    private static final AtomicBoolean HAS_REGISTERED = new AtomicBoolean();
+
+    @Test
+    void otherSerdesAreToldNotToRegisterOrAreAnObstacle() throws Exception {
+        PipelineBuilder byClass = concatenation()
+                .set("default.value.serde", Foreign.class.getName())
+                .set("apicurio.registry.auto-register", true);
+        process(byClass, "a", 1);
+        assertThat(HAS_REGISTERED.getAndSet(false)).isTrue();
+        assertThat(preview(byClass).hasDifferences()).isFalse();
+        assertThat(HAS_REGISTERED).isFalse();
+
+        Serde<Narrow> inner = SchemaSerdes.avro(Narrow.class);
+        Serde<String> outer = Serdes.serdeFrom(
+                (topic, text) -> inner.serializer().serialize(topic, new Narrow(text)), TEXT.deserializer());
+
+        assertThatThrownBy(() -> preview(pipeline(builder -> in(builder).to("out", Produced.with(TEXT, outer)))))
+                .hasMessageContainingAll("app.a: the program configures io.splashdam.schemas", "may register schemas");
+    }
+
     @Test
     @Tag("soak")
     void aRescaledApplicationKeepsItsTasks() throws Exception {
@@ -434,15 +512,19 @@ class PreviewIT extends SavedStateFixture {
     }
 
     @Test
-    @Tag("soak")
-    void aStoppedVersionWithRecordsBetweenItsApplicationsIsReported() throws Exception {
+    void aStoppedVersionWithRecordsBetweenItsApplicationsIsAnObstacle() throws Exception {
         Supplier<PipelineBuilder> first = () -> pipeline(builder -> in(builder).to("between"));
         PipelineBuilder both = first.get().application("b", builder -> concat(builder.stream("between")));
         process(both, "a", 1);
         process(first.get(), "b", 2);
 
-        assertThat(preview(both).notes())
-                .anyMatch(note -> note.contains("p-b has yet to read records of topic between"));
+        assertThatThrownBy(() -> preview(both))
+                .hasMessageContaining("topic.between: the live application p-b has yet to process");
+        assertThat(preview(both, new PreviewOptions().allow("topic.between"))
+                        .topic("out")
+                        .counts()
+                        .changed())
+                .isEqualTo(KEYS);
     }
 
     @Test

@@ -10,10 +10,12 @@ import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
 import io.splashdam.pipeline.Preview;
 import io.splashdam.pipeline.PreviewOptions;
+import io.splashdam.pipeline.internal.recalculate.Chain;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
 import io.splashdam.streams.embedded.Embedded;
 import io.splashdam.streams.embedded.TopicWriter;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
@@ -25,6 +27,7 @@ import io.splashdam.streams.pattern.Pattern;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -56,7 +59,7 @@ class RandomPreviewIT {
     private static final int KINDS = 10;
     private static final int OUTPUTS = 3;
 
-    /** Most of the time is spent in waits. */
+    /** A seed often waits for its live version. */
     private static final int SEEDS_AT_ONCE = 4;
 
     @TempDir
@@ -101,6 +104,7 @@ class RandomPreviewIT {
                         .until(() -> load.written.get() > history + 2 * KEYS
                                 && live.summary().application("a").read() > history + KEYS);
                 for (int round = 0; round < 2; round++) {
+                    awaitFurtherResults(Embedded.on(broker).unwrap(LogClient.class));
                     try (Pipeline candidate = version.get()) {
                         Preview preview = candidate.preview(new PreviewOptions().directory(folder.resolve("preview")));
 
@@ -120,6 +124,17 @@ class RandomPreviewIT {
             }
         }
         return null;
+    }
+
+    /** The first windows close only after the wait for late records, and each preview should have further results to compare. */
+    private static void awaitFurtherResults(LogClient log) {
+        Map<String, Long> before = new HashMap<>();
+        log.topics().stream()
+                .filter(topic -> topic.matches("out-.|last"))
+                .forEach(topic -> before.put(topic, Results.sum(Chain.ends(log, topic))));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> before.entrySet().stream()
+                        .allMatch(each -> Results.sum(Chain.ends(log, each.getKey())) > each.getValue()));
     }
 
     /** The seeds go through all kinds. */

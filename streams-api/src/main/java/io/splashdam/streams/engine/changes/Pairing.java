@@ -2,16 +2,13 @@ package io.splashdam.streams.engine.changes;
 
 import io.splashdam.streams.engine.dsl.GeneratedNames;
 import io.splashdam.streams.engine.topology.SubTopology;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Proposes which stores and repartition topics of a topology are the successors of those in the log. A wrong guess
@@ -19,23 +16,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class Pairing {
     private final StoredState stored;
-    private final List<DeclaredState.Store> declaredLeft;
-    private final List<String> storedLeft;
-    private final Map<String, String> pairs = new HashMap<>();
+    private final Map<String, String> pairs;
 
-    private Pairing(DeclaredState declared, StoredState stored) {
+    private Pairing(DeclaredState declared, StoredState stored, StateNames present) {
         this.stored = stored;
-        this.declaredLeft = new ArrayList<>(declared.stores());
-        this.storedLeft = new ArrayList<>(stored.stores());
+        SequencedMap<String, StoreDefinition> now = new LinkedHashMap<>();
+        SequencedMap<String, StoreDefinition> before = new LinkedHashMap<>();
+        declared.stores().forEach(store -> now.put(store.name(), store.definition()));
+        stored.stores().forEach(store -> before.put(store, stored.definition(store)));
         // These follow the stores after which they are named.
-        declaredLeft.removeIf(store -> store.name().contains(SubTopology.PLANNED));
-        storedLeft.removeIf(store -> store.contains(SubTopology.PLANNED));
+        now.keySet().removeIf(store -> store.contains(SubTopology.PLANNED));
+        before.keySet().removeIf(store -> store.contains(SubTopology.PLANNED));
+        this.pairs = new StorePairs(now, before).find(present);
     }
 
     /** Returns a complete value of {@code state.names}, which replaces {@code present}. */
     static StateNames propose(DeclaredState declared, StoredState stored, StateNames present) {
-        Pairing pairing = new Pairing(declared, stored);
-        pairing.pairStores(present);
+        Pairing pairing = new Pairing(declared, stored, present);
         pairing.pairRepartitions(declared.repartitions(), present);
         Map<String, String> proposed = new LinkedHashMap<>();
         for (DeclaredState.Store store : declared.stores()) {
@@ -53,46 +50,6 @@ final class Pairing {
     /** Returns true for a generated name of a repartition topic that is not derived from that of a store. */
     static boolean isNumberedByItself(String topic) {
         return GeneratedNames.isGenerated(topic) && !topic.contains("-STATE-STORE-");
-    }
-
-    /** Goes from the strongest evidence to the weakest. */
-    private void pairStores(StateNames present) {
-        pair(
-                store -> GeneratedNames.isGenerated(store.name()) ? null : present.storedName(store.name()),
-                store -> store);
-        pair(
-                store -> List.of(
-                        GeneratedNames.withoutNumber(store.name()),
-                        store.definition().signature()),
-                store -> List.of(
-                        GeneratedNames.withoutNumber(store),
-                        stored.definition(store).signature()));
-        pair(
-                store -> store.definition().signature(),
-                store -> stored.definition(store).signature());
-        pair(
-                store -> GeneratedNames.withoutNumber(store.name()),
-                store -> stored.definition(store).isKnown() ? null : GeneratedNames.withoutNumber(store));
-        pair(store -> present.storedName(store.name()), store -> store);
-    }
-
-    /** Pairs, in their order, the stores that have the same feature, if both sides have the same number of them. */
-    private void pair(
-            Function<DeclaredState.Store, @Nullable Object> ofDeclared, Function<String, @Nullable Object> ofStored) {
-        for (DeclaredState.Store store : List.copyOf(declaredLeft)) {
-            Object feature = ofDeclared.apply(store);
-            List<String> candidates = storedLeft.stream()
-                    .filter(each -> feature != null && feature.equals(ofStored.apply(each)))
-                    .toList();
-            long rivals = declaredLeft.stream()
-                    .filter(each -> Objects.equals(feature, ofDeclared.apply(each)))
-                    .count();
-            if (candidates.size() == rivals) {
-                pairs.put(store.name(), candidates.get(0));
-                declaredLeft.remove(store);
-                storedLeft.remove(candidates.get(0));
-            }
-        }
     }
 
     private void pairRepartitions(List<String> declared, StateNames present) {

@@ -310,14 +310,6 @@ public interface LogClient extends LogConnection {
             return MergeState.reachedBy(CommitMetadata.decode(metadata)).timeMs();
         }
 
-        /** Returns the {@link #partitionTimeMs} if the windows behind an inserted exchange waited for this partition at the commit. */
-        public OptionalLong awaitedMs() {
-            CommitMetadata decoded = CommitMetadata.decode(metadata);
-            return InputHold.isAwaited(decoded) && decoded.partitionTimeMs() >= 0
-                    ? OptionalLong.of(decoded.partitionTimeMs())
-                    : OptionalLong.empty();
-        }
-
         /** Returns the event time that arriving records held at the commit, if any. */
         public OptionalLong heldMs() {
             long heldMs = InputHold.committedMs(CommitMetadata.decode(metadata));

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -220,6 +221,17 @@ public final class ManagedApplication {
     /** Lets a replay fire the timers that the wall clock had fired; see {@link StoredApplication#contributionOfClock}. */
     public void repeatClock(Map<String, Long> contribution) {
         clock().repeat(contribution);
+    }
+
+    /**
+     * Keeps the windows and timers of a replay at the event times that those of another version have reached. Must be called before the start.
+     *
+     * @param others the applications of that version, by their ids
+     * @param onUnpaired gets the limit of each operator that has no predecessor there. It is called by the stream threads
+     */
+    public void limitTimes(Map<String, StoredApplication.Progress> others, LongConsumer onUnpaired) {
+        var own = new StoredApplication(lifecycle.context().logClient(), id());
+        clock().setLimits(new LiveTimes(others, id(), own::definitions, onUnpaired));
     }
 
     private ApplicationClock clock() {

@@ -259,13 +259,6 @@ public final class RecordPaths {
         return hasFinalResults(tables) ? Output.EVENTS : Output.UPDATES_WITH_NEW_KEYS;
     }
 
-    /** Returns true if a result in a topic may wait until event time has advanced, as that of a timer or a closed window does. */
-    public boolean waitsForEventTime(String topic) {
-        return before(sinks(topic), any -> true).stream()
-                .anyMatch(node -> node.releasesByEventTime()
-                        || node.is(own -> own.operator().isCustom()));
-    }
-
     /** Returns true if the last operators with state before some nodes emit each row only once. */
     private boolean hasFinalResults(List<Node> last) {
         return before(last.stream(), node -> !node.hasState()).stream()

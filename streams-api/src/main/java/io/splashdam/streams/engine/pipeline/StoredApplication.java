@@ -19,12 +19,14 @@ import io.splashdam.streams.engine.migration.ApplicationMigration;
 import io.splashdam.streams.engine.migration.ExclusiveMigration;
 import io.splashdam.streams.engine.operator.ReplayTarget;
 import io.splashdam.streams.engine.operator.Row;
+import io.splashdam.streams.engine.order.PostponedSteps;
 import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.LetterHeaders;
 import io.splashdam.streams.engine.time.ApplicationClock;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
+import io.splashdam.streams.engine.watermark.OperatorTimes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -38,6 +40,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -350,5 +353,27 @@ public record StoredApplication(LogClient logClient, String id) {
         Map<TopicPartition, CommitMetadata> commits = new HashMap<>();
         latest.forEach((input, commit) -> commits.put(input, CommitMetadata.decode(commit.metadata())));
         return ApplicationClock.contributionIn(commits, definitions().keySet());
+    }
+
+    /**
+     * Says how far the operators of the application have come.
+     *
+     * @param later commits that include all input of the cut. If these are the commits of the cut, it has no further input
+     */
+    public record Progress(
+            Map<String, String> definitions, Map<TopicPartition, Commit> atCut, Map<TopicPartition, Commit> later) {}
+
+    /** Returns a test for the commits whose times have made results due that a later commit will have. */
+    public Predicate<Commit> unfinishedCommits() {
+        Set<String> marks = definitions().keySet().stream()
+                .map(store -> OperatorTimes.entry(store + OperatorTimes.OLDER))
+                .collect(Collectors.toSet());
+        return commit -> {
+            CommitMetadata metadata = CommitMetadata.decode(commit.metadata());
+            return PostponedSteps.areLeft(metadata)
+                    || metadata.emittedMs().keySet().stream()
+                            .map(name -> name.substring(Math.max(0, name.indexOf(OperatorTimes.PREFIX))))
+                            .anyMatch(marks::contains);
+        };
     }
 }

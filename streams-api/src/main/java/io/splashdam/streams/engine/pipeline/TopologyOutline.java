@@ -12,12 +12,13 @@ import io.splashdam.streams.engine.delay.Retrying;
 import io.splashdam.streams.engine.dsl.Graph;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.ChangedKeys;
+import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.Semantics;
 import io.splashdam.streams.engine.plan.TaskLimit;
-import io.splashdam.streams.engine.plan.order.InputWait;
 import io.splashdam.streams.engine.plan.order.Upstream;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.InheritedSerde;
+import io.splashdam.streams.engine.serde.OwnRegistries;
 import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.settings.AppSettings;
 import io.splashdam.streams.engine.task.DefaultSerdes;
@@ -34,7 +35,6 @@ import io.splashdam.streams.engine.topology.SourceNode;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.engine.topology.TopologyNode;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -222,11 +222,9 @@ public final class TopologyOutline {
         return nodes().filter(node -> !OperatorKind.DEDUPLICATE.is(node)).anyMatch(new Upstream(topology)::hasWindows);
     }
 
-    /** Returns for how long an arriving record delays the results that event time releases, unless it is late. */
-    public Duration waitForLateRecords() {
-        long waitMs = new AppSettings(config).number("late.records.wait.ms");
-        return Duration.ofMillis(
-                waitMs == InputWait.AUTOMATIC ? InputWait.SHORT_MS : Math.min(waitMs, InputWait.LONG_MS));
+    /** Returns false if results can be visible before their input is committed. */
+    public boolean isExactlyOnce() {
+        return new AppSettings(config).guarantee() == ProcessingGuarantee.EXACTLY_ONCE;
     }
 
     /** Returns the ids in {@code upstream.applications}. */
@@ -281,6 +279,20 @@ public final class TopologyOutline {
                     return SerdeFormat.of(byDefault != null ? byDefault : own);
                 })
                 .toList();
+    }
+
+    /** Returns the classes of the serializers that may register schemas whatever the settings say. */
+    public Set<String> serializersWithOwnRegistry() {
+        Stream<Serde<?>> ofSinks = sinks().flatMap(sink -> both(sink.keySerde(), sink.valueSerde()));
+        Stream<Serde<?>> ofStores = topology.storeNames().stream()
+                .map(topology::storeSerdes)
+                .flatMap(store -> both(store.key(), store.value()));
+        return OwnRegistries.among(Stream.of(ofSinks, ofStores, both(defaultSerde(true), defaultSerde(false)))
+                .flatMap(serdes -> serdes));
+    }
+
+    private static Stream<Serde<?>> both(@Nullable Serde<?> key, @Nullable Serde<?> value) {
+        return Stream.concat(Stream.<Serde<?>>ofNullable(key), Stream.<Serde<?>>ofNullable(value));
     }
 
     /** Returns true if an output may get keys that have changed since the last repartitioning, so that several tasks write one key. */

@@ -27,6 +27,7 @@ import io.splashdam.streams.engine.task.TaskBuilder;
 import io.splashdam.streams.engine.task.TaskOrder;
 import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.time.GroupClock;
+import io.splashdam.streams.engine.time.ReachedTimes;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SinkNode;
@@ -161,6 +162,9 @@ final class TaskRegistry {
                         order().isOrdered(subTopology.id()) ? context::isFuture : any -> false,
                         context::latestSnapshot));
         Task task = new TaskBuilder(topology, subTopology, partition, environment).build(opened);
+        var times = new ReachedTimes(task.clock(), subTopology, order());
+        times.keepIn(task.operatorTimes());
+        times.limit(config.applicationClock().limits(), partition);
         tasks.put(task.id(), task);
         metrics.add(task, subTopology, this::logTopic);
 

@@ -38,6 +38,7 @@ public final class ApplicationClock {
     private volatile ToLongFunction<String> copiedMs = topic -> NO_SOURCE;
 
     private volatile Map<String, Long> earlier = Map.of();
+    private volatile TimeLimits limits = TimeLimits.UNLIMITED;
 
     /** Says what it means that no records arrive. */
     public enum Input {
@@ -137,6 +138,15 @@ public final class ApplicationClock {
     /** Lets a replay repeat the {@linkplain #contributionIn contribution} of the wall clock, so that it fires the timers that had fired before. */
     public void repeat(Map<String, Long> contribution) {
         earlier = Map.copyOf(contribution);
+    }
+
+    /** Limits the times of the tasks that are created later. */
+    public void setLimits(TimeLimits ofReplay) {
+        limits = ofReplay;
+    }
+
+    public TimeLimits limits() {
+        return limits;
     }
 
     long earlierLagMs() {

@@ -55,6 +55,17 @@ public final class EventClock {
     /** A {@link TimerClock} keeps the time from passing the slowest input. */
     long readMs = Long.MAX_VALUE;
 
+    /** The {@link TimeLimits.Limit} of a replay. It has the effects of a hold. */
+    long repeatedMs = HeldTimes.NOTHING;
+
+    private boolean isLimitRaised;
+
+    /** The time up to which another version has read the input of the operator, or -1. */
+    long readBeforeMs = WatermarkInput.NONE;
+
+    /** The greatest time that {@link #timeOf} has returned, also in earlier runs. */
+    private long reachedMs = WatermarkInput.NONE;
+
     /** True if the operator has to receive its time again. */
     boolean needsWatermark;
 
@@ -121,7 +132,7 @@ public final class EventClock {
 
     /** Returns the greatest time at which no held record is late. */
     long heldLimitMs() {
-        return heldBeforeMs + leadMs;
+        return Math.min(heldBeforeMs + leadMs, repeatedMs);
     }
 
     /** Returns true if a timestamp may advance the time, unless records are held. */
@@ -136,8 +147,25 @@ public final class EventClock {
         }
         if (timestampMs > limitMs()) {
             postponedMs = Math.max(postponedMs, timestampMs);
+            repeatedMs = isLimitRaised ? Math.max(repeatedMs, timestampMs) : repeatedMs;
         }
-        return Math.min(timestampMs, limitMs());
+        long allowedMs = Math.min(timestampMs, limitMs());
+        reachedMs = Math.max(reachedMs, allowedMs);
+        return allowedMs;
+    }
+
+    /** Commits the time that the node has reached. */
+    void keepReached(OperatorTimes kept, String store) {
+        kept.keepAside(
+                store + OperatorTimes.REACHED,
+                () -> Math.max(reachedMs, timeMs),
+                committedMs -> reachedMs = Math.max(reachedMs, committedMs));
+    }
+
+    void setLimit(TimeLimits.Limit limit) {
+        repeatedMs = limit.timeMs();
+        isLimitRaised = limit.followsRecords() && !usesWatermarks;
+        readBeforeMs = limit.isOfSameInput() && !usesWatermarks ? limit.timeMs() : WatermarkInput.NONE;
     }
 
     /** Makes the time that holds have postponed survive a restart. An {@link IdleOperator} reads it too. */

@@ -471,7 +471,7 @@ public final class TaskClock {
         for (int i = 0; i < clock.inputs.size(); i++) {
             heldMs = Math.min(heldMs, clock.inputs.get(i).heldMs);
         }
-        clock.heldBeforeMs = step.waits ? heldMs : HeldTimes.NOTHING;
+        clock.heldBeforeMs = step.waits ? Math.min(heldMs, clock.repeatedMs) : HeldTimes.NOTHING;
         receivePassed(step);
         boolean wasHeldBack = closesInSteps && clock.isHeldBack();
         boolean hasForwarded = false;

@@ -197,7 +197,7 @@ public final class TimerClock {
     BooleanSupplier endWaits(ApplicationClock application) {
         isEnding = true;
         applied = application.share(clock.node, new Progress(newestMs, lagMs));
-        long wantedMs = Math.max(applied.newestMs(), application.earlierTimeMs(task));
+        long wantedMs = Math.max(applied.newestMs(), earlierTimeMs(application));
         long unlimitedMs = Math.max(wantedMs, clock.postponedMs);
         return () -> time.reachedMs() >= wantedMs
                 && older.isRead()
@@ -226,8 +226,8 @@ public final class TimerClock {
         }
         lagMs = Math.min(lagMs, application.earlierLagMs());
         followOtherTasks(application);
-        long byClockMs = Math.max(
-                application.earlierTimeMs(task), followsClock ? byWallClockMs(readClockMs) : WatermarkInput.NONE);
+        long byClockMs =
+                Math.max(earlierTimeMs(application), followsClock ? byWallClockMs(readClockMs) : WatermarkInput.NONE);
         offeredByClockMs = Math.max(offeredByClockMs, byClockMs);
         time.offer(Math.max(applied.newestMs(), byClockMs), nextRound);
         time.advance(lowerBoundMs);
@@ -259,6 +259,11 @@ public final class TimerClock {
                 || older.awaitsLog();
     }
 
+    /** Returns the time that a replay has to reach, because the timers have done so before. */
+    private long earlierTimeMs(ApplicationClock application) {
+        return Math.max(application.earlierTimeMs(task), clock.readBeforeMs);
+    }
+
     private void setLive(boolean isOn) {
         if (isLive && !isOn) {
             reachedByClockMs = reachedByClockMs();
@@ -270,7 +275,7 @@ public final class TimerClock {
 
     private long refutingReadMs(ApplicationClock application) {
         long readMs = slowestMs(inputs.refuting(), application, topics -> eventTimeMs(application.copiedMs(topics)));
-        return Math.max(readMs, application.earlierTimeMs(task));
+        return Math.max(readMs, earlierTimeMs(application));
     }
 
     /** @param liveMs returns the time up to which a live input has been read although it has no record of that time */

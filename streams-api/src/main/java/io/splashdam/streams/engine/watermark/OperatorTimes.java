@@ -45,6 +45,9 @@ public final class OperatorTimes {
     /** Follows the name of a store in the name of the time up to which it has closed windows that have no grace period. */
     public static final String CLOSED = " closed";
 
+    /** Follows the name of a store in the name of the event time of an operator that does not {@link #keep} a stream time. */
+    public static final String REACHED = " reached";
+
     /** The operators of one store whose times follow it to other tasks. A cogroup has one for each input. */
     private static final int MAX_MOVED_PER_STORE = 64;
 
@@ -99,13 +102,26 @@ public final class OperatorTimes {
         return Stream.concat(
                         Stream.of(EMITTED, LAG, BY_CLOCK, OLDER, FORGOTTEN, CLOSED)
                                 .map(suffix -> store + suffix),
-                        Stream.of(store, store + POSTPONED, store + JOINED).flatMap(OperatorTimes::ofEachOperator))
+                        Stream.of(store, store + POSTPONED, store + JOINED, store + REACHED)
+                                .flatMap(OperatorTimes::ofEachOperator))
                 .map(OperatorTimes::entry)
                 .toList();
     }
 
     public static List<String> postponedEntries(String store) {
         return ofEachOperator(store + POSTPONED).map(OperatorTimes::entry).toList();
+    }
+
+    /** Returns the entries that say which event time the operators of a store have reached. */
+    public static Stream<String> reachedEntries(String store) {
+        return Stream.of(store, store + REACHED)
+                .flatMap(OperatorTimes::ofEachOperator)
+                .map(OperatorTimes::entry);
+    }
+
+    /** Returns true if an operator {@linkplain #keep keeps} its stream time under the name of a store. */
+    public boolean hasTime(String store) {
+        return times.get(entry(store)) instanceof Time time && time.isCurrent();
     }
 
     private static Stream<String> ofEachOperator(String first) {

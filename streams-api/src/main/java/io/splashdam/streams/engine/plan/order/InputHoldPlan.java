@@ -155,6 +155,11 @@ public final class InputHoldPlan {
                 || observers.stores(node).anyMatch(store -> store.shape().isExpiring());
     }
 
+    /** Returns true if a node may forward results when time advances. */
+    public boolean hasTimedOutput(Vertex vertex, String node) {
+        return hasTimedOutput(new Node(vertex, node));
+    }
+
     /** Returns true if the holds of inputs reach a sub-topology. */
     boolean reaches(Vertex vertex) {
         return vertex.subTopology().nodes().stream()
