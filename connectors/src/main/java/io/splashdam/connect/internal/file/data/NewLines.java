@@ -212,7 +212,12 @@ final class NewLines implements AutoCloseable {
 
         @Override
         public boolean offerAll(String sourcePartition, LineRun run) {
-            boolean isAdded = target instanceof RunOutput runs && runs.offerAll(sourcePartition, run);
+            int newIds = seen == null ? run.count() : seen.addWhileNew(run);
+            boolean isAdded =
+                    newIds == run.count() && target instanceof RunOutput runs && runs.offerAll(sourcePartition, run);
+            if (!isAdded && seen != null) {
+                seen.remove(run, newIds);
+            }
             reading.onDelivered(isAdded ? run.count() : 0);
             return isAdded;
         }
