@@ -108,6 +108,32 @@ class EventIdsIT extends ShopFixture {
         assertThat(input.directory.resolve("state/shop@orders")).isNotEmptyDirectory();
     }
 
+    /** Only the first row of a file is offered alone. The others reach the task in runs of up to 256 lines. */
+    @Test
+    void anIdOfAnEarlierFileWithinARunOfLinesCountsOnce() throws Exception {
+        write("1.csv", "id,shop,cents" + sales(0, 600));
+        write("2.csv", "id,shop,cents" + sales(600, 900) + sales(300, 301) + sales(900, 1_000));
+
+        run(summing(feed("shop"), false));
+
+        assertSum(1_000);
+    }
+
+    @Test
+    void aDeclaredIdThatOneRunOfLinesHasTwiceCountsOnce() throws Exception {
+        write("1.csv", "id,shop,cents" + sales(0, 100) + sales(50, 51) + sales(100, 200));
+
+        run(summing(feed("shop").identifiedBy("id"), false));
+
+        assertSum(200);
+    }
+
+    private static String sales(int firstId, int endId) {
+        return IntStream.range(firstId, endId)
+                .mapToObj(id -> " o" + id + ",s1,1")
+                .collect(Collectors.joining());
+    }
+
     @Test
     void aSaleThatEqualsYesterdaysIsAQuestion() throws Exception {
         write("today.csv", "shop,cents s1,300 s1,900");
