@@ -181,7 +181,8 @@ class HistoryIT extends ShopFixture {
 
         execute("ALTER TABLE towns RENAME COLUMN city TO town", "INSERT INTO towns VALUES (2, 'Oslo')");
 
-        assertThat(failure(program)).hasMessageContainingAll("the table has no column for", "city", "town");
+        assertThat(failure(program))
+                .hasMessageContainingAll("a row was read while its table had no column for", "city", "town");
     }
 
     @Test

@@ -100,12 +100,15 @@ final class InputValues {
         String similar = field.similarName();
         List<String> unused = similar != null ? List.of(similar) : field.unknown();
         String named = unused.stream().limit(MAX_NAMED_COLUMNS).collect(Collectors.joining(", "));
+        // The row of a database stays in the topic, also if its table has got the column since.
+        boolean isOfFile = LineHeader.describe(origin.line()) != null;
         String remedy = unused.isEmpty()
-                ? "; add the column,"
-                : ", but has " + named + (unused.size() > MAX_NAMED_COLUMNS ? " and more" : "")
+                ? (isOfFile ? "; add the column," : "; read the source again when it has the column,")
+                : (isOfFile ? ", but has " : ", but had ") + named
+                        + (unused.size() > MAX_NAMED_COLUMNS ? " and more" : "")
                         + "; add @JsonAlias(\"" + (unused.size() == 1 ? named : "COLUMN")
                         + "\") to the field if its column has another name,";
-        return new SerializationException((LineHeader.describe(origin.line()) == null ? "the table" : "the file")
-                + " has no column for " + field.label() + remedy + " or else declare the field as an Optional");
+        return new SerializationException((isOfFile ? "the file has" : "a row was read while its table had")
+                + " no column for " + field.label() + remedy + " or else declare the field as an Optional");
     }
 }
