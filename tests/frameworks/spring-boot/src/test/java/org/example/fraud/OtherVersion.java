@@ -11,7 +11,6 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Repartitioned;
-import io.splashdam.streams.kstream.ValueMapper;
 import org.apache.kafka.common.serialization.Serdes;
 import org.example.fraud.FraudApplication.Card;
 import org.example.fraud.FraudApplication.Payment;
@@ -32,18 +31,17 @@ record OtherVersion(BeanFactory beans, Environment environment) implements BeanP
         if (!(bean instanceof PipelineBuilder)) {
             return bean;
         }
-        ValueMapper<Spent, Spent> step = environment.containsProperty(CORRECTED)
-                ? spent -> spent
-                : spent -> new Spent(spent.customer(), Math.toIntExact(spent.cents()));
+        // A captured value changes the hash of the code. A choice between two lambdas of one class does not.
+        boolean isCorrected = environment.containsProperty(CORRECTED);
         var suspects = JdbcSink.into(beans.getBean(Database.class), "suspects").upserting("customer");
         return Pipeline.builder("fraud")
-                .application("abroad", builder -> abroad(builder, step))
+                .application("abroad", builder -> abroad(builder, isCorrected))
                 .application("totals", FraudApplication::totals)
                 .application("suspects", builder -> FraudApplication.suspects(builder, 0))
                 .sink("fraud-suspects", suspects.creatingTable(), Spent.class);
     }
 
-    private static void abroad(StreamsBuilder builder, ValueMapper<Spent, Spent> step) {
+    private static void abroad(StreamsBuilder builder, boolean isCorrected) {
         var cards = builder.table("cards", Consumed.with(Serdes.String(), avro(Card.class)), Materialized.as("cards"));
         builder.stream("payments", Consumed.with(Serdes.String(), avro(Payment.class)))
                 .join(
@@ -54,7 +52,7 @@ record OtherVersion(BeanFactory beans, Environment environment) implements BeanP
                 .selectKey((_, spent) -> spent.customer())
                 .repartition(
                         Repartitioned.with(Serdes.String(), avro(Spent.class)).withName("customers"))
-                .mapValues(step)
+                .mapValues(spent -> isCorrected ? spent : new Spent(spent.customer(), Math.toIntExact(spent.cents())))
                 .to("fraud-abroad", Produced.with(Serdes.String(), avro(Spent.class)));
     }
 }
