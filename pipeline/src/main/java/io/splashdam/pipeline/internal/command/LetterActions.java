@@ -112,9 +112,7 @@ final class LetterActions {
     }
 
     private List<Group> select(RestApi api) {
-        JsonNode errors = api.repeat(
-                () -> api.find("/api/errors"),
-                all -> all.path("problem").asString("").isEmpty());
+        JsonNode errors = api.repeat(() -> api.find("/api/errors"), LetterActions::isUsable);
         if (errors.isMissingNode()) {
             throw CommandFailure.notFound(
                     "this console belongs to neither a broker nor a pipeline, so it has no dead letters",
@@ -147,6 +145,15 @@ final class LetterActions {
                     "--list shows the open ones");
         }
         return groups;
+    }
+
+    /** A console that has just started can use up the time of a request before it has read the first letter. */
+    private static boolean isUsable(JsonNode errors) {
+        return errors.path("problem").asString("").isEmpty()
+                && errors.path("topics")
+                        .valueStream()
+                        .noneMatch(topic -> topic.path("count").asInt() == 0
+                                && topic.path("unexamined").asLong() > 0);
     }
 
     private void warn(String text) {
