@@ -10,9 +10,13 @@ import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.task.TopicScan;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.jspecify.annotations.Nullable;
 
@@ -46,12 +50,29 @@ final class HandledLetters {
         if (!settings.containsKey("cleanup.policy")) {
             throw denied("DESCRIBE_CONFIGS on topic " + topic);
         }
-        String ledger = LogClient.isOfSplashdam(settings) ? LetterLedger.TOPIC : pipelineId + LetterLedger.SUFFIX;
-        try {
-            return read(ledger);
-        } catch (LogAccessFailure e) {
-            throw e.getCause() instanceof AuthorizationException ? denied("READ on topic " + ledger) : e;
+        Map<String, BitSet> all = new HashMap<>();
+        for (String ledger : LogClient.isOfSplashdam(settings) ? List.of(LetterLedger.TOPIC) : ledgersOnApacheKafka()) {
+            try {
+                read(ledger)
+                        .forEach((key, bits) ->
+                                all.computeIfAbsent(key, _ -> new BitSet()).or(bits));
+            } catch (LogAccessFailure e) {
+                throw e.getCause() instanceof AuthorizationException ? denied("READ on topic " + ledger) : e;
+            }
         }
+        return all;
+    }
+
+    /** With {@code --application-id}, the id is that of an application, and begins with that of its pipeline. */
+    private List<String> ledgersOnApacheKafka() {
+        Set<String> existing = cluster.topics();
+        List<String> ledgers = new ArrayList<>(List.of(pipelineId + LetterLedger.SUFFIX));
+        IntStream.range(0, pipelineId.length())
+                .filter(end -> pipelineId.charAt(end) == '-')
+                .mapToObj(end -> pipelineId.substring(0, end) + LetterLedger.SUFFIX)
+                .filter(existing::contains)
+                .forEach(ledgers::add);
+        return ledgers;
     }
 
     private Map<String, BitSet> read(String ledger) {
