@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
+import io.splashdam.streams.kstream.StreamJoined;
 import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +75,32 @@ class CappedRetentionIT {
         count(Mode.EMBEDDED, "a", 5);
 
         assertThat(rig.lines.values("out")).endsWith("a 3", "a 4");
+    }
+
+    @Test
+    void theChangelogOfAJoinHasNoCapByDefault() throws Exception {
+        rig.create("others");
+        rig.lines.writeByKey("in", "a", "", FIRST_MS);
+        try (KafkaStreams app = rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream("in")
+                        .join(
+                                builder.<String, String>stream("others"),
+                                (left, _) -> left,
+                                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofHours(1)),
+                                StreamJoined.as("near"))
+                        .to("out"))) {
+            Rig.catchUp(app);
+        }
+
+        String id = rig.client
+                .cluster()
+                .topic("app-near-this-join-store-changelog")
+                .id()
+                .toString();
+        assertThat(rig.lines.headers("app-store-definitions").keySet())
+                .isNotEmpty()
+                .doesNotContain(id + " 0");
     }
 
     @Test

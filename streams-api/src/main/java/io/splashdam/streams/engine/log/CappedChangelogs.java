@@ -55,13 +55,18 @@ public final class CappedChangelogs {
 
     /** A changelog that Kafka Streams has created keeps the retention with which that program has run. */
     private boolean hasLimit(StoreSpec store, String topic) {
-        String retentionMs = logClient.topicSettings(topic).get("retention.ms");
+        Map<String, String> settings = logClient.topicSettings(topic);
+        String retentionMs = settings.get("retention.ms");
+        if (retentionMs == null
+                || !settings.getOrDefault("cleanup.policy", "delete").contains("delete")) {
+            return false;
+        }
         String ofKafkaStreams = store.shape()
                 .changelogConfig(config.additionalWindowRetentionMs())
                 .get("retention.ms");
-        return retentionMs != null
-                && (retentionMs.equals("-1") || !retentionMs.equals(ofKafkaStreams))
-                && !logClient.keepsRows(topic);
+        return retentionMs.equals("-1")
+                ? !settings.getOrDefault("retention.bytes", "-1").equals("-1")
+                : !retentionMs.equals(ofKafkaStreams);
     }
 
     private boolean hasEntries(String topic) {
