@@ -108,7 +108,7 @@ public final class StartOffsets {
             public long continueAt(TopicPartition partition, long position, OptionalLong truncatedAt) {
                 expectReset(partition, "is at offset " + position + " of " + partition + ", which is out of range");
                 long next = truncatedAt.orElseGet(() -> resetOffset(partition, nowMs.getAsLong()));
-                if (next > position && isRepartition(partition.topic())) {
+                if (next > position && isRepartition(partition.topic()) && !isProcessed(partition, next)) {
                     CappedChangelogs.onDeleted(config, partition, position, next, "which have not been processed");
                 }
                 countDeleted(partition, position, next);
@@ -126,6 +126,11 @@ public final class StartOffsets {
     private boolean isRepartition(String topic) {
         String prefix = config.applicationId() + "-";
         return topic.startsWith(prefix) && topology.isRepartition(topic.substring(prefix.length()));
+    }
+
+    /** An instance that was frozen may not know yet that another one has processed and purged its records. */
+    private boolean isProcessed(TopicPartition partition, long end) {
+        return logClient.latestCommittedOffsets(config.applicationId()).getOrDefault(partition, 0L) >= end;
     }
 
     private void countDeleted(TopicPartition partition, long from, long to) {
