@@ -19,6 +19,7 @@ import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.Suppressed;
 import io.splashdam.streams.kstream.TimeWindows;
+import io.splashdam.streams.kstream.Timed;
 import io.splashdam.streams.kstream.Watermarks;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -78,6 +79,30 @@ class PreviewTimeIT extends SavedStateFixture {
             await().until(() -> values("out").size() == 3);
 
             assertThat(preview(version).topic("out").counts()).isEqualTo(same(3));
+        }
+    }
+
+    /** The commit of these records says that timers wait for the rest of their batch, whose end has no results. */
+    @Test
+    void aQuietServiceWhoseLastRecordsWereOldCanBePreviewed() throws Exception {
+        PipelineBuilder version = pipeline(builder -> in(builder)
+                        .groupByKey()
+                        .process(
+                                String.class,
+                                String.class,
+                                (value, key) -> key.emit(value),
+                                (timer, key) -> {},
+                                Timed.as("at-once").withRecordsAtOnce())
+                        .to("out"))
+                .set("late.records.wait.ms", 500);
+        write("a", 2 * HOUR_MS);
+        try (Pipeline live = version.build(Embedded.on(broker))) {
+            live.serve();
+            assertThat(live.awaitCaughtUp(TIMEOUT)).isTrue();
+            write("b", 0);
+            awaitCommitted("in", 0);
+
+            assertThat(preview(version).topic("out").counts()).isEqualTo(same(2 * KEYS));
         }
     }
 

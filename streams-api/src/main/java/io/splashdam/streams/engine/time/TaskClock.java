@@ -419,7 +419,7 @@ public final class TaskClock {
      * Advances the clocks as far as the inputs allow.
      *
      * @param logicalTimeMs that of the next record, which the watermark must not overtake
-     * @return true if records were forwarded
+     * @return true if records were forwarded, or an {@link OlderBatch} has ended
      */
     public boolean advance(long logicalTimeMs, Receiver receiver) {
         long nextMs = usesWatermarks ? Math.min(inputs.update().watermarkMs(), logicalTimeMs - boundMs) : watermarkMs;
@@ -487,7 +487,10 @@ public final class TaskClock {
         }
         if (clock.needsWatermark) {
             clock.needsWatermark = false;
-            hasForwarded |= setTime(step, clock.timeMs, receiver);
+            setTime(step, clock.timeMs, receiver);
+            // Even without results, a commit has to remove the mark of the older batch, because a preview waits for
+            // that.
+            hasForwarded = true;
         }
         if (step.passesTime && clock.hasOwnTime()) {
             clock.passedMs = usesWatermarks ? clock.watermarkMs - Math.max(0, clock.graceMs) : clock.unheldMs();
