@@ -392,9 +392,8 @@ public final class SourceTask extends ConnectorTask implements RunOutput {
         // A topic that accepts this row accepts each line.
         int largestBytes = lines.largestBytes() + MAX_HEADER_BYTES;
         byte[] bytes = lines.reserve(largestBytes);
-        row.key().wrapBytes(bytes, 0, lines.lacksKey() ? -1 : 0);
-        row.value().wrapBytes(bytes, 0, largestBytes);
-        if (output.refusal(row.reuse(clock.millis(), List.of(), null)) != null) {
+        long nowMs = clock.millis();
+        if (output.refusal(row.wrap(bytes, 0, lines.lacksKey() ? -1 : 0, 0, largestBytes, nowMs)) != null) {
             return false;
         }
         // Otherwise a later single record would get an earlier time than these.
@@ -404,8 +403,7 @@ public final class SourceTask extends ConnectorTask implements RunOutput {
         long headerBytes = 0;
         for (int i = 0; i < lines.count(); i++) {
             int partition = partitions == 1 ? 0 : partition(sourcePartition, lines.copyOfKey(i), partitions);
-            row.key().wrapBytes(bytes, lines.keyAt(i), lines.keyBytes(i));
-            row.value().wrapBytes(bytes, lines.valueAt(i), lines.valueBytes(i));
+            row.wrap(bytes, lines.keyAt(i), lines.keyBytes(i), lines.valueAt(i), lines.valueBytes(i), nowMs);
             LineHeader.MarkedLines line = lines.line(i);
             headerBytes += LineHeader.KEY.length() + line.length();
             if (snapshots.header(partition, isBounded) instanceof Header snapshotName) {

@@ -112,6 +112,13 @@ public final class Row implements Probe.Observed {
         return reuse(nextTimestampMs, nextHeaders, null);
     }
 
+    /** Does the same for a record without headers whose key and value are parts of one array. A negative length stands for null. */
+    public Row wrap(byte[] bytes, int keyAt, int keyBytes, int valueAt, int valueBytes, long nextTimestampMs) {
+        key.wrapBytes(bytes, keyAt, keyBytes);
+        value.wrapBytes(bytes, valueAt, valueBytes);
+        return reuse(nextTimestampMs, List.of(), null);
+    }
+
     /** Returns a copy of the key of a serialized record, or null. */
     public byte @Nullable [] keyBytes() {
         return key.copyOfBytes();
