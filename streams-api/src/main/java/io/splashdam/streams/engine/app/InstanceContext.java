@@ -97,7 +97,10 @@ public record InstanceContext(
         return new InstanceContext(
                 settings,
                 own,
-                isRemote && own instanceof KafkaCluster cluster ? cluster.clients() : new KafkaClients(),
+                own.implementation(KafkaCluster.class)
+                        .filter(_ -> isRemote)
+                        .map(KafkaCluster::clients)
+                        .orElseGet(KafkaClients::new),
                 ids,
                 metrics(settings, ids, hasMetrics),
                 InstantSource.system(),

@@ -17,6 +17,7 @@ import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -472,6 +473,11 @@ public interface LogClient extends LogConnection {
     /** Returns a client of the same log whose consumers and producers are named after an instance, and report their metrics to it. */
     default LogClient withClientId(String id) {
         return this;
+    }
+
+    /** Returns the implementation if it has a class. Unlike {@code instanceof}, this also finds it behind a proxy. */
+    default <T> Optional<T> implementation(Class<T> type) {
+        return type.isInstance(this) ? Optional.of(type.cast(this)) : Optional.empty();
     }
 
     /**
