@@ -6,6 +6,7 @@ import io.splashdam.perf.compare.Comparison;
 import io.splashdam.perf.compare.Machine;
 import io.splashdam.perf.compare.Report;
 import io.splashdam.perf.compare.broker.BrokerWorkloads;
+import io.splashdam.perf.compare.features.FeatureComparison;
 import io.splashdam.perf.compare.pipeline.PipelineComparison;
 import io.splashdam.perf.compare.report.TextReport;
 import io.splashdam.perf.measure.ShownSettings;
@@ -57,6 +58,7 @@ import picocli.CommandLine.Spec;
             "Its parts are pipeline-sums, pipeline-revenue and pipeline-delays, each also with -heap or -rocksdb for Flink's state.",
             "`general` runs three further pipelines in the same way: general-visits, general-payments and general-accounts.",
             "`patterns` compares a pattern of events with Flink's CEP library.",
+            "`features` compares each operator and connector with a plain baseline; features-NAME selects some of them.",
             "The exit code is 1 if a workload has failed. The results of all others are still reported."
         })
 final class CompareCommand implements Callable<Integer> {
@@ -169,6 +171,10 @@ final class CompareCommand implements Callable<Integer> {
     }
 
     private Report compare(Bench bench) throws Exception {
+        if (PipelineWorkloadOptions.selectsFeatures(workloads)) {
+            Report.Run run = run(0, 0, bench.workspace().directory());
+            return new FeatureComparison(run, pipelines.givenRows(), bench).run(workloads, files::write);
+        }
         return PipelineWorkloadOptions.selectsPipelines(workloads) ? comparePipelines(bench) : compareBrokers(bench);
     }
 

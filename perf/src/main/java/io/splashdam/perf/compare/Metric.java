@@ -60,6 +60,12 @@ public record Metric(String key, String label, String unit, boolean isHigherBett
     /** The size of the files that a pipeline has left, including its results. */
     public static final Metric DISK_LEFT = new Metric("disk_left", "left on disk", "MB", false);
 
+    /** The CPU time of a feature for each record of its small input. */
+    public static final Metric SMALL_CPU = new Metric("small_cpu", "CPU, small input", "ns per record", false);
+
+    /** The CPU time of a feature for each record of its large input. */
+    public static final Metric LARGE_CPU = new Metric("large_cpu", "CPU, large input", "ns per record", false);
+
     /** Returns the figures of a turn for a line of progress. */
     public static String describe(Map<Metric, Double> figures) {
         return figures.entrySet().stream()

@@ -35,7 +35,7 @@ public record Report(
      * Describes how a comparison was started.
      *
      * @param startedAt in ISO 8601
-     * @param nodes the number of nodes of each side, which is also the replication factor; 0 for whole pipelines
+     * @param nodes the number of nodes of each side, which is also the replication factor; 0 for whole pipelines and features
      * @param warmUpRecords the records that each side receives before its first warm figure
      */
     public record Run(
@@ -47,9 +47,9 @@ public record Report(
             long warmUpRecords,
             Machine machine) {
 
-        /** Returns true if whole pipelines were compared, for which no brokers are started. */
-        public boolean comparesPipelines() {
-            return nodes == 0;
+        /** Returns false for whole pipelines and for features, which start no brokers. */
+        public boolean hasBrokers() {
+            return nodes > 0;
         }
     }
 
@@ -59,7 +59,15 @@ public record Report(
      * @param command the command line of the first node, without local paths; empty for a broker that was running, and for pipelines
      * @param settings those that differ from the defaults
      */
-    public record Program(String name, String command, Map<String, String> settings) {}
+    public record Program(String name, String command, Map<String, String> settings) {
+        /** The other side of single features. */
+        public static final Program BASELINE = new Program("the baseline", "", Map.of());
+    }
+
+    /** Returns true if single features were compared with their baselines. */
+    public boolean comparesFeatures() {
+        return other.equals(Program.BASELINE);
+    }
 
     /** Reads a report that {@code --json} has saved. */
     public static Report read(Path file) {

@@ -93,9 +93,9 @@ public final class HtmlReport {
     }
 
     private void addPlots() {
-        String durability = report.run().comparesPipelines()
-                ? ""
-                : " A record is acknowledged after it was forced to disk (fsync), or before that (os).";
+        String durability = report.run().hasBrokers()
+                ? " A record is acknowledged after it was forced to disk (fsync), or before that (os)."
+                : "";
         page.add(
                 "<p class=\"dim\">Ratios are %s divided by %s. Bars show medians, and lines the range of all turns.%s</p>",
                 wording.ourName(), wording.otherName(), durability);

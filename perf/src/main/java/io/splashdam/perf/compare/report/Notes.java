@@ -27,7 +27,7 @@ record Notes(Report report) {
     List<String> warnings() {
         Report.Run run = report.run();
         List<String> warnings = new ArrayList<>();
-        if (hasWarmResults() && run.warmUpRecords() < WARM_RECORDS) {
+        if (run.hasBrokers() && hasWarmResults() && run.warmUpRecords() < WARM_RECORDS) {
             warnings.add("The brokers were only partly warm: each had received " + amount(run.warmUpRecords())
                     + " records before the first figure. Kafka needs about " + amount(WARM_RECORDS)
                     + " to reach its full speed, so this run can favor Splashdam.");
@@ -50,9 +50,9 @@ record Notes(Report report) {
             warnings.add("The data was in memory (" + run.machine().fileSystem()
                     + "), where forcing costs nothing. Choose a directory on a disk with --dir.");
         }
-        if (run.comparesPipelines()) {
+        if (!run.hasBrokers() && !report.comparesFeatures()) {
             warnings.add(PipelineNotes.DIFFERENCES);
-        } else if (report.other().command().isEmpty()) {
+        } else if (run.hasBrokers() && report.other().command().isEmpty()) {
             warnings.add("The broker at " + report.other().name() + " was already running. Its machine, network,"
                     + " security and other load are unknown, while Splashdam shared this machine with the client.");
         }
@@ -94,7 +94,10 @@ record Notes(Report report) {
 
     /** Returns how the figures were measured. */
     List<String> method() {
-        return report.run().comparesPipelines() ? PipelineNotes.METHOD : methodWithBrokers();
+        if (report.comparesFeatures()) {
+            return FeatureNotes.METHOD;
+        }
+        return report.run().hasBrokers() ? methodWithBrokers() : PipelineNotes.METHOD;
     }
 
     private List<String> methodWithBrokers() {

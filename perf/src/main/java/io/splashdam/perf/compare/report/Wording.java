@@ -34,8 +34,9 @@ record Wording(Report report) {
     String conditions() {
         Report.Run run = report.run();
         String nodes = (run.nodes() == 1 ? "one node" : run.nodes() + " nodes") + " on each side, ";
+        String programs = report.comparesFeatures() ? "single features in one JVM, " : "whole pipelines in new JVMs, ";
         return (run.isQuick() ? "Quick run, " : "Full run, ")
-                + (run.comparesPipelines() ? "whole pipelines in new JVMs, " : nodes)
+                + (run.hasBrokers() ? nodes : programs)
                 + (run.pairs() == 1 ? "one pair" : run.pairs() + " pairs") + " of turns, "
                 + run.machine().cores() + " cores, " + run.startedAt().replaceFirst("T.*", "")
                 + (report.isComplete() ? "." : ". The run did not finish.");
