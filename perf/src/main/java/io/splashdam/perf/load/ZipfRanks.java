@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  * x<sup>-s</sup>. The area between k - 1/2 and k + 1/2 is slightly larger than k<sup>-s</sup>, and points in the
  * surplus are rejected.
  */
-final class ZipfRanks {
+public final class ZipfRanks {
     private final long count;
     private final double exponent;
     private final double firstArea;
@@ -18,7 +18,8 @@ final class ZipfRanks {
     /** No point is rejected that is at most this far below its rank. */
     private final double safeDistance;
 
-    ZipfRanks(long count, double exponent) {
+    /** Creates a distribution of the ranks from 1 to {@code count}. */
+    public ZipfRanks(long count, double exponent) {
         this.count = count;
         this.exponent = exponent;
         this.firstArea = lowestAreaOf(1);
@@ -26,7 +27,8 @@ final class ZipfRanks {
         this.safeDistance = 2 - positionOf(lowestAreaOf(2));
     }
 
-    long next(RandomGenerator random) {
+    /** Draws a rank. */
+    public long next(RandomGenerator random) {
         while (true) {
             double area = firstArea + random.nextDouble() * (lastArea - firstArea);
             double position = positionOf(area);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Sums up the hashes of the current results of a job. The sum does not depend on the order of different keys. Comparing
  * two sums checks every byte of every result, and takes little CPU time from the measured processes.
  */
-final class OutputDigest {
+public final class OutputDigest {
     private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
     private static final long LOWER_HALF = 0xffffffffL;
 
@@ -25,8 +25,12 @@ final class OutputDigest {
     /** The upper half is the sum of the hashes, and the lower half the number of results. */
     private long sum;
 
-    /** @param hasUpdates true if a record replaces the previous one with its key */
-    OutputDigest(boolean hasUpdates) {
+    /**
+     * Creates the digest of no results.
+     *
+     * @param hasUpdates true if a record replaces the previous one with its key
+     */
+    public OutputDigest(boolean hasUpdates) {
         this(hasUpdates, 0);
     }
 
@@ -37,7 +41,7 @@ final class OutputDigest {
     }
 
     /** Holds the number of results, and the sum of their hashes. */
-    record Summary(long results, long sum) {
+    public record Summary(long results, long sum) {
         /** Runs the reference computation of a job. */
         static Summary expectedOf(Job job) {
             var digest = new OutputDigest(false);
@@ -46,7 +50,8 @@ final class OutputDigest {
         }
     }
 
-    void add(byte[] key, byte @Nullable [] value) {
+    /** Adds a record of the output. */
+    public void add(byte[] key, byte @Nullable [] value) {
         records++;
         long keyHash = LastCounts.hash(key, 0, key.length);
         if (hashesByNumber.length > 0) {
@@ -82,7 +87,8 @@ final class OutputDigest {
         return records;
     }
 
-    Summary summary() {
+    /** Returns the summary of the current results. */
+    public Summary summary() {
         long both = hashesByKey == null ? sum : hashesByKey.sum();
         return new Summary(both & LOWER_HALF, both >>> 32);
     }

@@ -20,14 +20,20 @@ final class EmbeddedTopicAccess implements TopicAccess {
     private static final byte[] EMPTY = {};
 
     private final LocalClient client;
+    private final int partitions;
 
     EmbeddedTopicAccess(LocalClient client) {
+        this(client, PARTITIONS);
+    }
+
+    EmbeddedTopicAccess(LocalClient client, int partitions) {
         this.client = client;
+        this.partitions = partitions;
     }
 
     @Override
     public void create(String topic) {
-        client.createTopic(topic, PARTITIONS, Map.of("retention.ms", "-1"));
+        client.createTopic(topic, partitions, Map.of("retention.ms", "-1"));
     }
 
     @Override
@@ -38,14 +44,14 @@ final class EmbeddedTopicAccess implements TopicAccess {
 
     @Override
     public Reader reader(String topic) {
-        return new PartitionsReader(IntStream.range(0, PARTITIONS)
+        return new PartitionsReader(IntStream.range(0, partitions)
                 .mapToObj(partition -> client.reader(topic, partition, 0))
                 .toList());
     }
 
     /** Opens a reader that returns only the records that are appended from now on. */
     Reader readerAtEnd(String topic) {
-        return new PartitionsReader(IntStream.range(0, PARTITIONS)
+        return new PartitionsReader(IntStream.range(0, partitions)
                 .mapToObj(partition -> client.reader(topic, partition, client.endOffset(topic, partition)))
                 .toList());
     }
@@ -55,7 +61,7 @@ final class EmbeddedTopicAccess implements TopicAccess {
         Map<TopicPartition, Long> committed =
                 client.groupOffsets().committed(group).join();
         return topics.stream()
-                .allMatch(topic -> IntStream.range(0, PARTITIONS)
+                .allMatch(topic -> IntStream.range(0, partitions)
                         .allMatch(partition -> committed.getOrDefault(new TopicPartition(topic, partition), 0L)
                                 >= client.endOffset(topic, partition)));
     }
