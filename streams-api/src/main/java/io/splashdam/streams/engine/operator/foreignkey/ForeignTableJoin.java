@@ -52,14 +52,14 @@ public final class ForeignTableJoin implements Operator {
             drops.addIgnoredChange(in);
             return;
         }
-        byte[] value = in.value().isNull() ? null : in.value().toArray(foreignValueSerde, bytes);
+        CarriedValue value = in.value().isNull() ? null : CarriedValue.of(in.value(), foreignValueSerde, bytes);
         byte[] foreignKey = in.key().toArray(foreignKeySerde, bytes);
         boolean hasSubscriber = false;
         for (SubscriptionMessage subscription : subscriptions.of(in.key())) {
             hasSubscriber = true;
             Object response = isForward
                     ? ResultMessage.response(ResultMessage.Kind.PARTNER, subscription, foreignKey, value)
-                    : new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition());
+                    : SubscriptionResponse.to(subscription, value);
             output.forward(in.with(Field.of(subscription.primaryKey(), keySerde), Field.of(response)));
         }
         if (value != null && hasSubscriber) {

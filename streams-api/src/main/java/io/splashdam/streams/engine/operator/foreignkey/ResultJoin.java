@@ -2,7 +2,6 @@ package io.splashdam.streams.engine.operator.foreignkey;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.state.store.RawStore;
-import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.NextKeys;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
@@ -63,25 +62,21 @@ public final class ResultJoin implements Operator {
         }
     }
 
-    private void putRow(byte[] key, byte @Nullable [] value, long timestampMs) {
+    private void putRow(byte[] key, @Nullable CarriedValue value, long timestampMs) {
         if (value == null) {
             rows.delete(key);
         } else {
-            values.put(rows.slot(key, 0, key.length), value, 0, value.length, timestampMs);
+            value.putInto(values, rows.slot(key, 0, key.length), timestampMs);
         }
     }
 
-    private @Nullable Object joined(Row in, byte[] key, byte @Nullable [] right) {
+    private @Nullable Object joined(Row in, byte[] key, @Nullable CarriedValue right) {
         int slot = rows.slot(key, 0, key.length);
         rows.load();
         Object left = right != null || join.isLeft() ? values.get(slot) : null;
         return left == null
                 ? null
-                : join.joiner()
-                        .apply(
-                                in.key().get(),
-                                left,
-                                Field.of(right, foreignValueSerde).get());
+                : join.joiner().apply(in.key().get(), left, right == null ? null : right.read(foreignValueSerde));
     }
 
     @Override

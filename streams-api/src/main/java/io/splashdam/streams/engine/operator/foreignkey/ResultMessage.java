@@ -18,10 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param value the left or the right value, or null if there is none
  * @param partition the partition of the left row, to which the message is sent; it is not part of the bytes
  */
-// The arrays are compared only by their content.
+// The array is compared only by its content.
 @SuppressWarnings("ArrayRecordComponent")
 public record ResultMessage(
-        Kind kind, ValueHash version, byte @Nullable [] foreignKey, byte @Nullable [] value, int partition) {
+        Kind kind,
+        ValueHash version,
+        byte @Nullable [] foreignKey,
+        @Nullable CarriedValue value,
+        int partition) {
     private static final byte FORMAT = 2;
 
     /** The ordinals are part of the format. */
@@ -39,7 +43,7 @@ public record ResultMessage(
     }
 
     static ResultMessage response(
-            Kind kind, SubscriptionMessage to, byte @Nullable [] foreignKey, byte @Nullable [] value) {
+            Kind kind, SubscriptionMessage to, byte @Nullable [] foreignKey, @Nullable CarriedValue value) {
         return new ResultMessage(kind, Objects.requireNonNull(to.hash()), foreignKey, value, to.primaryPartition());
     }
 
@@ -48,7 +52,7 @@ public record ResultMessage(
         into.writeByte(kind.ordinal());
         SubscriptionMessage.writeHash(version, into);
         writeArray(foreignKey, into);
-        writeArray(value, into);
+        writeArray(value == null ? null : value.bytes(), into);
     }
 
     private static void writeArray(byte @Nullable [] array, ByteSink into) {
@@ -62,7 +66,9 @@ public record ResultMessage(
         SubscriptionMessage.readHead(FORMAT, bytes);
         Kind kind = Kind.ALL[bytes.get()];
         ValueHash version = new ValueHash(bytes.getLong(), bytes.getLong());
-        return new ResultMessage(kind, version, readArray(bytes), readArray(bytes), -1);
+        byte[] foreignKey = readArray(bytes);
+        byte[] value = readArray(bytes);
+        return new ResultMessage(kind, version, foreignKey, value == null ? null : CarriedValue.of(value), -1);
     }
 
     private static byte @Nullable [] readArray(ByteBuffer bytes) {
@@ -75,7 +81,7 @@ public record ResultMessage(
         return array;
     }
 
-    /** Writes and reads the messages. */
+    /** Writes and reads the messages. An exchange in memory passes them as they are. */
     public enum MessageSerde implements CodecSerde<ResultMessage> {
         INSTANCE;
 
@@ -87,6 +93,16 @@ public record ResultMessage(
         @Override
         public ResultMessage deserialize(byte[] bytes, int at, int length) {
             return read(ByteBuffer.wrap(bytes, at, length));
+        }
+
+        @Override
+        public @Nullable String whyConverted() {
+            return null;
+        }
+
+        @Override
+        public boolean canKeep(Object value) {
+            return true;
         }
     }
 }

@@ -67,7 +67,7 @@ public final class RowSender implements Operator {
 
     private void send(Row in, @Nullable Field before, @Nullable Field now) {
         byte[] key = in.key().toArray(keySerde, bytes);
-        byte[] value = now == null ? null : in.value().toArray(valueSerde, bytes);
+        CarriedValue value = now == null ? null : CarriedValue.of(in.value(), valueSerde, bytes);
         boolean isMoved = before != null && now != null && !Arrays.equals(bytesOf(before), bytesOf(now));
         var row = new ResultMessage(Kind.ROW, new ValueHash(run, ++changes), null, value, context.partition());
         BiConsumer<Field, Instruction> subscribe = (foreignKey, instruction) -> output.forward(in.with(

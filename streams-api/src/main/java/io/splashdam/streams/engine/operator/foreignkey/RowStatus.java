@@ -33,9 +33,7 @@ final class RowStatus {
     private record Response(long timestampMs, ResultMessage message) {}
 
     /** Holds the right value of a result, if there is one, and the timestamp of the result. */
-    // The array is never compared.
-    @SuppressWarnings("ArrayRecordComponent")
-    record Partner(byte @Nullable [] value, long timestampMs) {}
+    record Partner(@Nullable CarriedValue value, long timestampMs) {}
 
     RowStatus(byte @Nullable [] stored) {
         if (stored != null) {

@@ -74,8 +74,8 @@ public final class SubscriptionJoin implements Operator {
             case PROPAGATE_ONLY_IF_FK_VAL_AVAILABLE -> isFound;
         };
         if (isAnswered || isForward) {
-            byte[] value = isFound && !subscription.instruction().isDeletion()
-                    ? found.value().toArray(foreignValueSerde, bytes)
+            CarriedValue value = isFound && !subscription.instruction().isDeletion()
+                    ? CarriedValue.of(found.value(), foreignValueSerde, bytes)
                     : null;
             Kind kind = subscription.instruction().isDeletion()
                     ? Kind.UNSUBSCRIBED
@@ -84,7 +84,7 @@ public final class SubscriptionJoin implements Operator {
                     !isForward || in.key().isNull() ? null : in.key().toArray(foreignKeySerde, bytes);
             Object response = isForward
                     ? ResultMessage.response(kind, subscription, foreignKey, value)
-                    : new SubscriptionResponse(subscription.hash(), value, subscription.primaryPartition());
+                    : SubscriptionResponse.to(subscription, value);
             output.forward(new Row(
                     Field.of(subscription.primaryKey(), keySerde),
                     Field.of(response),

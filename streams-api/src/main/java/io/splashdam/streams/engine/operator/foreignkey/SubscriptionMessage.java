@@ -53,17 +53,12 @@ public record SubscriptionMessage(
         @Override
         public void serialize(SubscriptionMessage value, ByteSink into) {
             boolean hasHash = writeHead(VERSION, value.hash() != null, into);
-            into.write(new byte[] {(byte) value.instruction().ordinal()}, 0, 1);
+            into.writeByte(value.instruction().ordinal());
             if (hasHash) {
                 writeHash(value.hash(), into);
             }
             into.write(value.primaryKey(), 0, value.primaryKey().length);
-            into.write(
-                    ByteBuffer.allocate(Integer.BYTES)
-                            .putInt(value.primaryPartition())
-                            .array(),
-                    0,
-                    Integer.BYTES);
+            into.writeInt(value.primaryPartition());
         }
 
         @Override
@@ -77,10 +72,20 @@ public record SubscriptionMessage(
             return new SubscriptionMessage(
                     hash, instruction, Arrays.copyOfRange(bytes, keyAt, keyEnd), message.getInt(keyEnd));
         }
+
+        @Override
+        public @Nullable String whyConverted() {
+            return null;
+        }
+
+        @Override
+        public boolean canKeep(Object value) {
+            return true;
+        }
     }
 
     static boolean writeHead(byte version, boolean hasHash, ByteSink into) {
-        into.write(new byte[] {(byte) (hasHash ? version : version | 0x80)}, 0, 1);
+        into.writeByte(hasHash ? version : version | 0x80);
         return hasHash;
     }
 

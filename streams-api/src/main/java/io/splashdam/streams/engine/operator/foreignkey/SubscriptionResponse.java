@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 public record SubscriptionResponse(@Nullable ValueHash hash, byte @Nullable [] foreignValue, int primaryPartition) {
     private static final byte VERSION = 0;
 
+    static SubscriptionResponse to(SubscriptionMessage subscription, @Nullable CarriedValue value) {
+        return new SubscriptionResponse(
+                subscription.hash(), value == null ? null : value.bytes(), subscription.primaryPartition());
+    }
+
     /** Writes and reads responses in the format of Kafka Streams. */
     public enum MessageSerde implements CodecSerde<SubscriptionResponse> {
         INSTANCE;

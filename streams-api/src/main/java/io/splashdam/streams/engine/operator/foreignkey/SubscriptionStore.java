@@ -1,6 +1,7 @@
 package io.splashdam.streams.engine.operator.foreignkey;
 
 import io.splashdam.state.ByteSink;
+import io.splashdam.state.KeyRange;
 import io.splashdam.state.StateCursor;
 import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.operator.Field;
@@ -8,7 +9,6 @@ import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.serde.Codec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -55,19 +55,16 @@ final class SubscriptionStore {
 
     /** Returns the subscriptions for a foreign key, in the order of the bytes of the left keys. */
     List<SubscriptionMessage> of(Field foreignKey) {
-        byte[] prefix = key(foreignKey, new byte[0]);
+        // A cursor copies all unwritten entries of its range, so the range must end with the foreign key.
+        KeyRange subscribers = KeyRange.beginningWith(key(foreignKey, new byte[0]));
         List<SubscriptionMessage> found = new ArrayList<>();
-        try (StateCursor cursor = store.range(prefix, null)) {
-            while (cursor.next() && startsWith(cursor.key(), prefix)) {
+        try (StateCursor cursor = store.range(subscribers)) {
+            while (cursor.next()) {
                 byte[] value = cursor.value();
                 found.add(SubscriptionMessage.MessageSerde.INSTANCE.deserialize(
                         value, Long.BYTES, value.length - Long.BYTES));
             }
         }
         return found;
-    }
-
-    private static boolean startsWith(byte[] key, byte[] prefix) {
-        return key.length >= prefix.length && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
     }
 }
