@@ -151,7 +151,7 @@ public final class GraceBuffer implements Operator {
 
     @Override
     public void countWaiting(WaitingCount count) {
-        try (StateCursor cursor = store.range(time(Math.max(0, firstHeldMs)), null)) {
+        try (StateCursor cursor = new PagedCursor(store, time(Math.max(0, firstHeldMs)))) {
             boolean wantsMore = true;
             while (wantsMore && cursor.next()) {
                 wantsMore = count.add(1, ByteBuffer.wrap(cursor.key()).getLong(1) + graceMs);
@@ -161,7 +161,7 @@ public final class GraceBuffer implements Operator {
 
     @Override
     public long nextClosingMs() {
-        try (StateCursor cursor = store.range(time(Math.max(0, firstHeldMs)), null)) {
+        try (StateCursor cursor = new PagedCursor(store, time(Math.max(0, firstHeldMs)))) {
             for (int count = 1; cursor.next(); count++) {
                 if (count == CLOSING_STEP_RECORDS) {
                     return ByteBuffer.wrap(cursor.key()).getLong(1) + graceMs;

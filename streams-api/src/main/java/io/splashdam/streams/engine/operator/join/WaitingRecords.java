@@ -70,8 +70,8 @@ final class WaitingRecords {
 
     /** Returns the records with this timestamp or a later one. */
     Cursor cursor(long fromMs) {
-        return new Cursor(
-                store.range(ByteBuffer.allocate(Long.BYTES).putLong(fromMs).array(), null));
+        return new Cursor(new PagedCursor(
+                store, ByteBuffer.allocate(Long.BYTES).putLong(fromMs).array()));
     }
 
     /** The records with the same timestamp, side and key, in the order of their arrival. */
