@@ -119,6 +119,9 @@ public final class WaitingFormat {
     public static byte @Nullable [] bytesIfReadBack(
             Object object, Codec<?> codec, boolean isDeclared, ByteSink buffer) {
         byte[] bytes = Field.of(object).toArray(codec, buffer);
+        if (codec.whyConverted() == null && codec.canKeep(object)) {
+            return bytes;
+        }
         Object read = codec.deserialize(bytes, 0, bytes.length);
         boolean isSame = Objects.deepEquals(object, read)
                 || (isDeclared
