@@ -285,6 +285,14 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
     public <L, R> KGroupedTable<L, R> groupBy(
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector,
             Grouped<L, R> grouped) {
+        return groupBy(selector, grouped, false);
+    }
+
+    /** @param isKeyed see {@link TableRegroup#of} */
+    <L, R> DslGroupedTable<L, R> groupBy(
+            KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends L, ? extends R>> selector,
+            Grouped<L, R> grouped,
+            boolean isKeyed) {
         Objects.requireNonNull(selector, "selector can't be null");
         Objects.requireNonNull(grouped, "grouped can't be null");
         var select = (KeyValueMapper<Object, Object, @Nullable KeyValue<?, ?>>) (KeyValueMapper<?, ?, ?>) selector;
@@ -293,7 +301,8 @@ final class DslTable<K, V> extends KTableImpl<K, V> {
         graph.addProcessor(
                 name,
                 node,
-                TableRegroup.of((key, value) -> entry(select.apply(key, value))).as(OperatorKind.REGROUP));
+                TableRegroup.of((key, value) -> entry(select.apply(key, value)), isKeyed)
+                        .as(OperatorKind.REGROUP));
         return new DslGroupedTable<>(graph, name, grouped, origin);
     }
 

@@ -93,9 +93,10 @@ final class DslTop<K, V, G> {
         table.graph
                 .builder()
                 .addStore(heap.withType(new StoreType.Companion(store)), bytes.withKeyLayout(KeyLayout.SIZED_PREFIX));
-        var grouped = (DslGroupedTable<?, ?>) table.groupBy(
+        DslGroupedTable<?, ?> grouped = table.groupBy(
                 (key, value) -> KeyValue.pair(group.apply(key, value), List.of(new Ranked<>(1, key, value))),
-                Grouped.with(how.keySerde(), rows));
+                Grouped.with(how.keySerde(), rows),
+                true);
         return grouped.add(PREFIX, top.as(OperatorKind.TOP_N), List.of(store, spec.store()));
     }
 }

@@ -32,12 +32,12 @@ public final class Codecs {
 
     /** Returns a codec for the records of a source or a sink. It must be used by one thread only. */
     public static <T> Codec<T> forTopic(Serde<T> serde, String topic) {
-        return (Codec<T>) of(serde, other -> new TopicCodec<>(other, topic));
+        return (Codec<T>) of(serde, topic, other -> new TopicCodec<>(other, topic));
     }
 
     /** Returns a codec for the entries of a store. The serde receives {@code topic}. */
     public static <T> Codec<T> forStore(Serde<T> serde, String topic) {
-        return (Codec<T>) of(serde, other -> new StoreCodec<>(other, topic, StoreCodec.NO_HEADERS));
+        return (Codec<T>) of(serde, topic, other -> new StoreCodec<>(other, topic, StoreCodec.NO_HEADERS));
     }
 
     /** Returns a codec for the values of a store, after their timestamps. */
@@ -71,6 +71,10 @@ public final class Codecs {
             case StoreCodec<?> calling -> new StoreCodec<>(calling.serde(), calling.topic(), current);
             default -> codec;
         };
+    }
+
+    private static Codec<?> of(Serde<?> serde, String topic, Function<Serde<?>, Codec<?>> calling) {
+        return serde instanceof RowSerde<?, ?> rows && rows.isComplete() ? rows.codec(topic) : of(serde, calling);
     }
 
     private static Codec<?> of(Serde<?> serde, Function<Serde<?>, Codec<?>> calling) {

@@ -7,6 +7,7 @@ import io.splashdam.streams.engine.operator.Output;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.StoreValues;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Presents the values in the slots of a store as fields. */
@@ -38,6 +39,15 @@ public final class StoredFields {
         return values.store().isPresent(slot) || initial == null
                 ? copy(values, slot)
                 : Field.of(Field.of(initial).toArray(values.codec(), new ByteSink(0)), values.codec());
+    }
+
+    /** Sets the value of a slot to a field that is not null. Its bytes are copied if they have the right format. */
+    public static void put(StoreValues values, int slot, Field value, long timestampMs) {
+        if (value.hasBytes(values.codec())) {
+            values.put(slot, value.bytes(), value.at(), value.length(), timestampMs);
+        } else {
+            values.put(slot, Objects.requireNonNull(value.get()), timestampMs);
+        }
     }
 
     private static Field of(StoreValues values, byte @Nullable [] stored) {

@@ -25,8 +25,11 @@ public final class TableRegroup implements Operator {
     private final Output output;
     private final OperatorMeter meter;
     private final BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector;
+    private final boolean isKeyed;
 
-    private TableRegroup(OperatorContext context, BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector) {
+    private TableRegroup(
+            OperatorContext context, BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector, boolean isKeyed) {
+        this.isKeyed = isKeyed;
         this.output = context.output();
         this.meter = context.meter();
         this.selector = selector;
@@ -36,9 +39,10 @@ public final class TableRegroup implements Operator {
      * Returns a factory for an operator that groups by the result of {@code selector}.
      *
      * @param selector returns the group and the value of a row; a row belongs to no group if either of them is null
+     * @param isKeyed true if the groups keep their rows by key, so that a change within a group needs no old value
      */
-    public static OperatorFactory of(BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector) {
-        return context -> new TableRegroup(context, selector);
+    public static OperatorFactory of(BiFunction<Object, Object, ? extends Map.Entry<?, ?>> selector, boolean isKeyed) {
+        return context -> new TableRegroup(context, selector, isKeyed);
     }
 
     @Override
@@ -64,7 +68,7 @@ public final class TableRegroup implements Operator {
 
     private void regroup(Row in, Map.@Nullable Entry<?, ?> old, Map.@Nullable Entry<?, ?> now) {
         if (old != null && now != null && old.getKey().equals(now.getKey())) {
-            forward(in, now.getKey(), old.getValue(), now.getValue());
+            forward(in, now.getKey(), isKeyed ? null : old.getValue(), now.getValue());
             return;
         }
         if (old == null && now == null && !in.value().isNull()) {

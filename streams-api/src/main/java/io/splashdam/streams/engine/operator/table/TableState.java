@@ -253,10 +253,8 @@ public final class TableState {
         } else if (next.isNull()) {
             store.delete(slot);
             joinTimes.onDeleted(timestampMs);
-        } else if (next.hasBytes(values.codec())) {
-            values.put(slot, next.bytes(), next.at(), next.length(), timestampMs);
         } else {
-            values.put(slot, Objects.requireNonNull(next.get()), timestampMs);
+            StoredFields.put(values, slot, next, timestampMs);
         }
         if (isCaching) {
             cached.onWrite(slot, in);

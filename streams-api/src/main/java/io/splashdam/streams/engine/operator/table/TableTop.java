@@ -1,6 +1,5 @@
 package io.splashdam.streams.engine.operator.table;
 
-import io.splashdam.streams.engine.operator.Field;
 import io.splashdam.streams.engine.operator.Operator;
 import io.splashdam.streams.engine.operator.OperatorContext;
 import io.splashdam.streams.engine.operator.Row;
@@ -20,9 +19,9 @@ public final class TableTop implements Operator {
     @Override
     public void process(Row in) {
         int slot = state.slot(in, false);
-        if (slot != TableState.DROPPED && ranking.update(in, state.copyOfKey(slot), slots)) {
+        if (slot != TableState.DROPPED && ranking.update(ranking.read(in), state.copyOfKey(slot), slots)) {
             long timestampMs = Math.max(in.timestampMs(), state.timestampMs(slot, 0));
-            state.update(slot, in, Field.of(ranking.top()), state.oldValue(slot, null), timestampMs);
+            state.update(slot, in, ranking.top(), state.oldValue(slot, null), timestampMs);
         }
     }
 

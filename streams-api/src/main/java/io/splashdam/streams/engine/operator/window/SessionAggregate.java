@@ -252,7 +252,7 @@ public final class SessionAggregate implements Operator {
         if (aggregate == null) {
             store.remove(slot, key, startMs, endMs);
         } else {
-            table.put(slot, aggregate, endMs);
+            table.put(slot, Field.of(aggregate), endMs);
         }
         table.sessionChanged(slot, in, aggregate, Field.NULL, endMs);
     }

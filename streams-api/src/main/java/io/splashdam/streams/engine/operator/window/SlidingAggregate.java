@@ -1,7 +1,6 @@
 package io.splashdam.streams.engine.operator.window;
 
 import io.splashdam.state.index.SlotList;
-import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.RawWindowStore;
 import io.splashdam.streams.engine.operator.Drops;
 import io.splashdam.streams.engine.operator.Field;
@@ -19,10 +18,8 @@ import io.splashdam.streams.engine.time.EventClock;
 import io.splashdam.streams.kstream.SlidingWindows;
 import io.splashdam.streams.kstream.internals.WindowSize;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +46,6 @@ public final class SlidingAggregate implements Operator {
     private final @Nullable ClosedSlidingWindowEmitter closed;
     private final SlotList slots = new SlotList();
     private final List<ExistingWindow> found = new ArrayList<>();
-    private final Set<Long> starts = new HashSet<>();
     private long streamTimeMs = TaskProgress.NONE;
 
     // State of the record that is being processed.
@@ -59,8 +55,11 @@ public final class SlidingAggregate implements Operator {
     /** True if at least one window has accepted the record. */
     private boolean isTaken;
 
+    /** The latest start that has been passed to the store, whose time advances with it. */
+    private long latestStartMs;
+
     /** A window as it was before the current record. */
-    private record ExistingWindow(long startMs, long latestMs, Object aggregate) {}
+    private record ExistingWindow(int slot, long startMs, long latestMs, Object aggregate) {}
 
     private SlidingAggregate(
             OperatorContext context,
@@ -153,7 +152,7 @@ public final class SlidingAggregate implements Operator {
             return;
         }
         keyBytes = Objects.requireNonNull(table.key(in).copyOfBytes());
-        starts.clear();
+        latestStartMs = -1;
         isTaken = false;
         if (timestampMs < differenceMs) {
             processEarly(in);
@@ -163,19 +162,59 @@ public final class SlidingAggregate implements Operator {
         late.finishRecord(in, isTaken, closedBeforeMs, streamTimeMs);
     }
 
+    /** Finds the windows from a start up to the right window of the record. */
     private void find(long fromMs) {
         found.clear();
-        slots.clear();
-        store.find(keyBytes, 0, keyBytes.length, fromMs, timestampMs + 1, slots);
-        RawStore entries = table.store();
-        entries.load();
+        load(fromMs, timestampMs + 1);
         for (int i = 0; i < slots.count(); i++) {
-            int slot = slots.slot(i);
-            Object aggregate = table.value(slot);
-            if (aggregate != null) {
-                found.add(new ExistingWindow(slots.timeMs(i), entries.timestampMs(slot), aggregate));
+            ExistingWindow window = loaded(i);
+            if (window != null) {
+                found.add(window);
             }
         }
+    }
+
+    private boolean isFound(long startMs) {
+        int index = found.size() - 1;
+        while (index >= 0 && found.get(index).startMs() > startMs) {
+            index--;
+        }
+        return index >= 0 && found.get(index).startMs() == startMs;
+    }
+
+    /**
+     * Returns the latest window that ends before the record, and at most one time difference before it. A busy key has
+     * many such windows, so the search begins with a range that is likely to contain only a few.
+     */
+    private @Nullable ExistingWindow findPrevious() {
+        long leftStartMs = timestampMs - differenceMs;
+        long nearMs = leftStartMs - differenceMs / (found.size() / 2 + 1);
+        ExistingWindow near = findLatest(nearMs, leftStartMs - 1);
+        return near != null ? near : findLatest(leftStartMs - differenceMs, nearMs - 1);
+    }
+
+    private @Nullable ExistingWindow findLatest(long fromMs, long toMs) {
+        load(fromMs, toMs);
+        ExistingWindow latest = null;
+        for (int i = slots.count() - 1; i >= 0 && latest == null; i--) {
+            latest = loaded(i);
+        }
+        return latest;
+    }
+
+    private void load(long fromMs, long toMs) {
+        slots.clear();
+        store.find(keyBytes, 0, keyBytes.length, fromMs, toMs, slots);
+        table.store().load();
+    }
+
+    /** Returns null if the window has been deleted. */
+    private @Nullable ExistingWindow loaded(int index) {
+        int slot = slots.slot(index);
+        Object aggregate = table.value(slot);
+        return aggregate == null
+                ? null
+                : new ExistingWindow(slot, slots.timeMs(index), table.store().timestampMs(slot), aggregate);
     }
 
     /**
@@ -183,42 +222,37 @@ public final class SlidingAggregate implements Operator {
      * latest to the earliest one. The last one visited gives the timestamp of the previous record.
      */
     private void processUsual(Row in) {
-        ExistingWindow left = null;
         ExistingWindow right = null;
         boolean isLeftThere = false;
         boolean isRightThere = false;
         long previousMs = TaskProgress.NONE;
-        find(Math.max(0, timestampMs - 2 * differenceMs));
+        find(timestampMs - differenceMs);
+        ExistingWindow left = findPrevious();
         for (int i = found.size() - 1; i >= 0; i--) {
             ExistingWindow window = found.get(i);
-            long endMs = window.startMs() + differenceMs;
-            starts.add(window.startMs());
             if (window.startMs() == timestampMs + 1) {
                 isRightThere = true;
-            } else if (endMs > timestampMs) {
+            } else if (window.startMs() + differenceMs > timestampMs) {
                 right = right == null ? window : right;
-                update(window.startMs(), window, in);
-            } else if (endMs == timestampMs) {
+                update(window, in);
+            } else {
                 isLeftThere = true;
-                update(window.startMs(), window, in);
+                update(window, in);
                 if (window.latestMs() >= timestampMs) {
                     // An earlier record with the same timestamp has already created all windows.
                     return;
                 }
                 previousMs = window.latestMs();
-            } else {
-                left = window;
-                previousMs = window.latestMs();
-                break;
             }
         }
+        previousMs = left == null ? previousMs : left.latestMs();
         beginRightOf(previousMs, true, in);
         if (!isLeftThere) {
             boolean holdsPrevious = previousMs != TaskProgress.NONE && timestampMs - differenceMs <= previousMs;
             Object aggregate = left != null && holdsPrevious
                     ? left.aggregate()
                     : folding.initial().get();
-            update(timestampMs - differenceMs, aggregate, timestampMs, in);
+            begin(timestampMs - differenceMs, aggregate, in);
         }
         if (!isRightThere) {
             beginRight(right, in);
@@ -236,13 +270,12 @@ public final class SlidingAggregate implements Operator {
         long previousMs = TaskProgress.NONE;
         find(0);
         for (ExistingWindow window : found) {
-            starts.add(window.startMs());
             if (window.startMs() == 0) {
                 first = window;
                 previousMs = window.latestMs() < timestampMs ? window.latestMs() : TaskProgress.NONE;
             } else if (window.startMs() <= timestampMs) {
                 right = window;
-                update(window.startMs(), window, in);
+                update(window, in);
             } else {
                 isRightThere = true;
             }
@@ -255,9 +288,9 @@ public final class SlidingAggregate implements Operator {
         }
         beginRightOf(previousMs, false, in);
         if (first == null) {
-            update(0, folding.initial().get(), timestampMs, in);
+            begin(0, folding.initial().get(), in);
         } else {
-            update(0, first, in);
+            update(first, in);
         }
     }
 
@@ -266,11 +299,11 @@ public final class SlidingAggregate implements Operator {
      * it.
      */
     private void beginRightOf(long previousMs, boolean isNearNeeded, Row in) {
-        if (previousMs == TaskProgress.NONE || starts.contains(previousMs + 1)) {
+        if (previousMs == TaskProgress.NONE || isFound(previousMs + 1)) {
             return;
         }
         if (!isNearNeeded || previousMs + 1 + differenceMs >= timestampMs) {
-            update(previousMs + 1, folding.initial().get(), timestampMs, in);
+            begin(previousMs + 1, folding.initial().get(), in);
         }
     }
 
@@ -280,27 +313,44 @@ public final class SlidingAggregate implements Operator {
      */
     private void beginRight(@Nullable ExistingWindow later, Row in) {
         if (later != null && later.latestMs() > timestampMs) {
-            put(timestampMs + 1, later.aggregate(), Field.NULL, later.latestMs(), in);
+            put(slot(timestampMs + 1), later.aggregate(), Field.NULL, later.latestMs(), in);
         }
     }
 
-    private void update(long startMs, ExistingWindow window, Row in) {
-        update(startMs, window.aggregate(), window.latestMs(), in);
+    private void update(ExistingWindow window, Row in) {
+        if (accepts(window.startMs())) {
+            Object next = fold(window.aggregate(), in);
+            // Only a later start can advance the time of the store. Other windows need no second lookup.
+            int slot = window.startMs() > latestStartMs ? slot(window.startMs()) : window.slot();
+            put(slot, next, table.oldValue(slot, window.aggregate()), Math.max(timestampMs, window.latestMs()), in);
+        }
     }
 
-    private void update(long startMs, @Nullable Object aggregate, long latestMs, Row in) {
+    /** Creates a window whose latest record is the current one. */
+    private void begin(long startMs, @Nullable Object aggregate, Row in) {
+        if (accepts(startMs)) {
+            Object next = fold(aggregate, in);
+            int slot = slot(startMs);
+            put(slot, next, table.oldValue(slot, aggregate), timestampMs, in);
+        }
+    }
+
+    /** Notes whether a window is open for the record. */
+    private boolean accepts(long startMs) {
         if (startMs + differenceMs < closedBeforeMs) {
             late.addMissedWindow(startMs, startMs + differenceMs);
-            return;
+            return false;
         }
         isTaken = true;
+        return true;
+    }
+
+    private @Nullable Object fold(@Nullable Object aggregate, Row in) {
         Object key = in.key().get();
         if (key == null) {
             throw new IllegalStateException("Expected a key, but it is null");
         }
-        Object next = folding.fold().apply(key, in.value().get(), aggregate);
-        Field old = table.oldValue(slot(startMs), aggregate);
-        put(startMs, next, old, aggregate == null ? timestampMs : Math.max(timestampMs, latestMs), in);
+        return folding.fold().apply(key, in.value().get(), aggregate);
     }
 
     private int slot(long startMs) {
@@ -310,14 +360,15 @@ public final class SlidingAggregate implements Operator {
                     + " to retain open windows, but the window that starts at " + startMs
                     + " has already expired at stream time " + streamTimeMs);
         }
+        latestStartMs = Math.max(latestStartMs, startMs);
         table.store().load();
         return slot;
     }
 
-    private void put(long startMs, @Nullable Object aggregate, Field old, long latestMs, Row in) {
-        int slot = slot(startMs);
-        table.put(slot, aggregate, latestMs);
-        table.changed(slot, in, null, aggregate, old, latestMs);
+    private void put(int slot, @Nullable Object aggregate, Field old, long latestMs, Row in) {
+        Field next = Field.of(aggregate);
+        table.put(slot, next, latestMs);
+        table.changed(slot, in, null, next, old, latestMs);
     }
 
     @Override

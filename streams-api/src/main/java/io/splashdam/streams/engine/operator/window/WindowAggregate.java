@@ -149,9 +149,10 @@ public final class WindowAggregate implements Operator {
         // A later suppress learns only from a result that a window has closed.
         boolean hasClosed = slots.firstOpenMs() > into.rows.streamTimeMs();
         into.rows.advance(slots.firstOpenMs());
-        Window window = ((Windowed<?>) Ranking.rowOf(in).key()).window();
+        Ranking.Change change = into.ranking.read(in);
+        Window window = ((Windowed<?>) change.row().key()).window();
         Ranking.Slots inWindow = (key, at, length) -> into.rows.slot(key, at, length, window.start());
-        if (slots.find(in, window) > 0 && (into.ranking.update(in, table.key(in), inWindow) || hasClosed)) {
+        if (slots.find(in, window) > 0 && (into.ranking.update(change, table.key(in), inWindow) || hasClosed)) {
             int slot = slots.slot(0);
             put(in, slot, null, into.ranking.top(), table.oldValue(slot, null));
         }
@@ -175,10 +176,10 @@ public final class WindowAggregate implements Operator {
             next = folding.fold()
                     .apply(Objects.requireNonNull(in.key().get()), in.value().get(), aggregate);
         }
-        put(in, slot, own, next, old);
+        put(in, slot, own, Field.of(next), old);
     }
 
-    private void put(Row in, int slot, @Nullable Window own, @Nullable Object next, Field old) {
+    private void put(Row in, int slot, @Nullable Window own, Field next, Field old) {
         RawStore store = table.store();
         long timestampMs = in.timestampMs();
         if (store.isPresent(slot)) {

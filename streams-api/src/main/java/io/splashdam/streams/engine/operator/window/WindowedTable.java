@@ -177,12 +177,12 @@ final class WindowedTable {
     }
 
     /** Sets the value of a slot, or deletes it if {@code next} is null. Sessions are stored without a timestamp. */
-    void put(int slot, @Nullable Object next, long timestampMs) {
-        if (next == null) {
+    void put(int slot, Field next, long timestampMs) {
+        if (next.isNull()) {
             store.delete(slot);
             return;
         }
-        values.put(slot, next, timestampMs);
+        StoredFields.put(values, slot, next, timestampMs);
         if (isLatestRestored) {
             latestMs = Math.max(latestMs, windowMs(slot));
         }
@@ -205,15 +205,15 @@ final class WindowedTable {
      *
      * @param own the window if the application has defined it, because it cannot be read from the key's bytes
      */
-    void changed(int slot, Row in, @Nullable Window own, @Nullable Object next, Field old, long timestampMs) {
+    void changed(int slot, Row in, @Nullable Window own, Field next, Field old, long timestampMs) {
         if (!isCaching) {
             Field windowed = own == null
                     ? copyOfKey(slot)
                     : Field.of(new Windowed<>(Objects.requireNonNull(in.key().get()), own));
-            forward(windowed, Field.of(next), old, timestampMs, in.headers(), in.origin());
+            forward(windowed, next, old, timestampMs, in.headers(), in.origin());
         } else if (!isOnClose) {
             cached.onWrite(slot, in);
-            if (next == null) {
+            if (next.isNull()) {
                 cached.onDeletion(slot, in.timestampMs());
             }
         }
