@@ -44,6 +44,7 @@ import picocli.CommandLine.Option;
 final class NexmarkCommand implements Callable<Integer> {
     private static final String SPLASHDAM = "splashdam";
     private static final String KAFKA_STREAMS = "kafka-streams";
+    private static final String FLINK = "flink";
     private static final int DEFAULT_REPLICAS = -1;
 
     private final Terminal terminal;
@@ -68,7 +69,7 @@ final class NexmarkCommand implements Callable<Integer> {
             names = "--libraries",
             split = ",",
             paramLabel = "NAME",
-            description = "splashdam (default), kafka-streams, or both. Kafka Streams requires --bootstrap.")
+            description = "splashdam (default), kafka-streams or flink. The last two require --bootstrap.")
     private List<String> libraries = List.of(SPLASHDAM);
 
     @Option(names = "--queries", split = ",", paramLabel = "N", description = "0 to 8, or 11 (default: all).")
@@ -86,6 +87,11 @@ final class NexmarkCommand implements Callable<Integer> {
             paramLabel = "COUNT",
             description = "Runs of each query after the first, in the same JVM (default: ${DEFAULT-VALUE}).")
     private int warmRuns = 1;
+
+    @Option(
+            names = "--one-jvm",
+            description = "Run all queries of a library in one JVM, which saves most of the warm-up.")
+    private boolean hasOneJvm;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed for the events (default: ${DEFAULT-VALUE}).")
     private long seed = 42;
@@ -118,7 +124,7 @@ final class NexmarkCommand implements Callable<Integer> {
     public Integer call() {
         checkOptions();
         List<NexmarkJob> jobs = queries.stream().map(this::job).toList();
-        var runs = new NexmarkRuns(jobs, warmRuns, terminal, output.isJson());
+        var runs = new NexmarkRuns(jobs, warmRuns, hasOneJvm, terminal, output.isJson());
         try {
             if (directory != null) {
                 runEmbedded(runs, directory);
@@ -135,14 +141,15 @@ final class NexmarkCommand implements Callable<Integer> {
         if ((directory == null) == (bootstrap == null)) {
             throw CommandFailure.usage("exactly one broker is required", "use --embedded DIR or --bootstrap HOST:PORT");
         }
-        if (!List.of(SPLASHDAM, KAFKA_STREAMS).containsAll(libraries)) {
+        if (!List.of(SPLASHDAM, KAFKA_STREAMS, FLINK).containsAll(libraries)) {
             throw CommandFailure.usage(
                     "--libraries " + String.join(",", libraries) + " is unknown",
-                    "expected splashdam or kafka-streams");
+                    "expected splashdam, kafka-streams or flink");
         }
-        if (directory != null && (libraries.contains(KAFKA_STREAMS) || !brokerPids.isEmpty() || clientFile != null)) {
+        boolean hasOtherLibrary = !libraries.stream().allMatch(SPLASHDAM::equals);
+        if (directory != null && (hasOtherLibrary || !brokerPids.isEmpty() || clientFile != null)) {
             throw CommandFailure.usage(
-                    "Kafka Streams, --broker-pid and --command-config require a broker in another process",
+                    "Kafka Streams, Flink, --broker-pid and --command-config require a broker in another process",
                     "use --bootstrap HOST:PORT");
         }
         if (bootstrap != null && !brokerSettings.isEmpty()) {
@@ -178,17 +185,23 @@ final class NexmarkCommand implements Callable<Integer> {
                 var workspace = Workspace.in(Path.of(System.getProperty("java.io.tmpdir")))) {
             List<NexmarkRuns.Library> all = new ArrayList<>();
             for (String name : libraries) {
-                boolean isKafka = name.equals(KAFKA_STREAMS);
-                StreamsLibrary library = isKafka
-                        ? StreamsLibrary.kafkaStreams(fetch.jars(downloader).apply(Peer.KAFKA_STREAMS), workspace)
-                        : StreamsLibrary.splashdam();
-                Map<String, String> settings = application.settings(isKafka);
+                StreamsLibrary library = library(name, workspace);
+                Map<String, String> settings = application.settings(name.equals(KAFKA_STREAMS));
                 Map<String, Object> withClients = connect.clientConfig(Map.copyOf(settings));
                 all.add(new NexmarkRuns.Library(
                         library.name(), settings, () -> new ProcessHost(library, withClients, workspace)));
             }
             runs.run(topics, this::brokerCpuNs, all);
         }
+    }
+
+    private StreamsLibrary library(String name, Workspace workspace) throws IOException {
+        return switch (name) {
+            case KAFKA_STREAMS ->
+                StreamsLibrary.kafkaStreams(fetch.jars(downloader).apply(Peer.KAFKA_STREAMS), workspace);
+            case FLINK -> StreamsLibrary.flinkForNexmark(fetch.jars(downloader).apply(Peer.FLINK), workspace);
+            default -> StreamsLibrary.splashdam();
+        };
     }
 
     private long brokerCpuNs() {

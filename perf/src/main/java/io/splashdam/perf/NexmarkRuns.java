@@ -13,6 +13,7 @@ import io.splashdam.shell.StopSignal;
 import io.splashdam.shell.Table;
 import io.splashdam.shell.Terminal;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class NexmarkRuns {
     private final List<NexmarkJob> jobs;
     private final int warmRuns;
+    private final boolean hasOneJvm;
+    private final Map<Library, TopologyHost> hosts = new HashMap<>();
     private final Terminal terminal;
     private final boolean isJson;
     private final Table table = new Table(
@@ -38,14 +41,15 @@ final class NexmarkRuns {
             "RSS MB",
             "FIRST RESULT MS");
 
-    NexmarkRuns(List<NexmarkJob> jobs, int warmRuns, Terminal terminal, boolean isJson) {
+    NexmarkRuns(List<NexmarkJob> jobs, int warmRuns, boolean hasOneJvm, Terminal terminal, boolean isJson) {
         this.jobs = jobs;
         this.warmRuns = warmRuns;
+        this.hasOneJvm = hasOneJvm;
         this.terminal = terminal;
         this.isJson = isJson;
     }
 
-    /** Describes a library. Each query gets a new host. The settings are only printed. */
+    /** Describes a library. The settings are only printed. */
     record Library(String name, Map<String, String> settings, Hosts hosts) {
         Library {
             settings = ShownSettings.of(settings);
@@ -79,11 +83,7 @@ final class NexmarkRuns {
         String prefix = "perf-" + UUID.randomUUID().toString().substring(0, 8) + "-";
         try (var driver = new TopologyDriver(topics, prefix, brokerCpuNs);
                 var signal = new StopSignal(driver::cancel)) {
-            for (NexmarkJob job : jobs) {
-                for (Library library : libraries) {
-                    run(driver, job, library);
-                }
-            }
+            runAll(driver, libraries);
         } finally {
             if (!table.isEmpty()) {
                 table.print(terminal.out());
@@ -92,10 +92,40 @@ final class NexmarkRuns {
         }
     }
 
+    private void runAll(TopologyDriver driver, List<Library> libraries) throws LoadFailure, IOException {
+        try {
+            for (NexmarkJob job : jobs) {
+                for (Library library : libraries) {
+                    run(driver, job, library);
+                    if (!hasOneJvm) {
+                        closeHosts();
+                    }
+                }
+            }
+        } finally {
+            closeHosts();
+        }
+    }
+
+    private TopologyHost host(Library library) throws IOException {
+        TopologyHost host = hosts.get(library);
+        if (host == null) {
+            host = library.hosts().create();
+            hosts.put(library, host);
+        }
+        return host;
+    }
+
+    private void closeHosts() {
+        hosts.values().forEach(TopologyHost::close);
+        hosts.clear();
+    }
+
     private void run(TopologyDriver driver, NexmarkJob job, Library library) throws LoadFailure, IOException {
         String name = job.query() + " on " + library.name();
         terminal.err().printf("%s: %s, %,d events%n", name, job.query().title(), job.records());
-        try (TopologyHost host = library.hosts().create()) {
+        TopologyHost host = host(library);
+        try {
             for (int run = 0; run <= warmRuns; run++) {
                 Line line = line(job, library, run == 0 ? "cold" : "warm", driver.throughput(job, host));
                 terminal.err().printf("%s: %,.0f events/s %s, correct%n", name, line.eventsPerS(), line.run());

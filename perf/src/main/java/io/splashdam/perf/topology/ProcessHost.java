@@ -40,6 +40,7 @@ public final class ProcessHost implements TopologyHost {
     private final Semaphore stops = new Semaphore(0);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
     private volatile OptionalLong runningSinceNs = OptionalLong.empty();
+    private volatile boolean hasEnded;
     private @Nullable Process process;
 
     /**
@@ -67,6 +68,7 @@ public final class ProcessHost implements TopologyHost {
     @Override
     public void start(Job job, String applicationId, List<String> inputs, String output) throws LoadFailure {
         runningSinceNs = OptionalLong.empty();
+        hasEnded = false;
         if (process == null) {
             process = launch();
         }
@@ -99,6 +101,8 @@ public final class ProcessHost implements TopologyHost {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.equals(TopologyProgram.RUNNING) && runningSinceNs.isEmpty()) {
                     runningSinceNs = OptionalLong.of(System.nanoTime());
+                } else if (line.equals(TopologyProgram.ENDED)) {
+                    hasEnded = true;
                 } else if (line.equals(TopologyProgram.STOPPED)) {
                     stops.release();
                 } else if (line.startsWith(TopologyProgram.FAILED)) {
@@ -129,6 +133,11 @@ public final class ProcessHost implements TopologyHost {
     public OptionalLong runningSinceNs() throws LoadFailure {
         requireNoFailure();
         return runningSinceNs;
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return hasEnded;
     }
 
     private void requireNoFailure() throws LoadFailure {

@@ -31,12 +31,23 @@ public record StreamsLibrary(String name, String classPath, String mainClass) {
                 splashdam().mainClass());
     }
 
-    /** Compiles the program for the jars of {@link Peer#FLINK}. */
+    /** Compiles the variation with final results for the jars of {@link Peer#FLINK}. */
     public static StreamsLibrary flink(List<Path> jars, Workspace workspace) throws IOException {
+        return flink("workload", "FlinkOrders", jars, workspace);
+    }
+
+    /** Compiles the queries of Nexmark for the jars of {@link Peer#FLINK}. */
+    public static StreamsLibrary flinkForNexmark(List<Path> jars, Workspace workspace) throws IOException {
+        return flink("nexmark", "FlinkNexmark", jars, workspace);
+    }
+
+    private static StreamsLibrary flink(String ofPackage, String program, List<Path> jars, Workspace workspace)
+            throws IOException {
         Path classes = workspace.newDirectory("flink");
         String classPath = classPath(classes, jars);
-        SourceResource.compile(StreamsLibrary.class, "FlinkOrders.java", classPath, classes);
-        return new StreamsLibrary(Peer.FLINK.title(), classPath, "io.splashdam.perf.workload.FlinkOrders");
+        SourceResource.compile(StreamsLibrary.class, "FlinkProgram.java", classPath, classes);
+        SourceResource.compile(StreamsLibrary.class, program + ".java", classPath, classes);
+        return new StreamsLibrary(Peer.FLINK.title(), classPath, "io.splashdam.perf." + ofPackage + "." + program);
     }
 
     /**

@@ -77,7 +77,8 @@ public final class TopologyDriver implements AutoCloseable {
                 host.usage().cpuNs() - runningCpuNs,
                 run.longestGapMs());
         // A result such as a maximum can be right before all of the input has been read.
-        while (!run.isCorrect() || !(job.endsWithItsOutput() || topics.hasCommittedAll(id, inputs))) {
+        while (!run.isCorrect()
+                || !(job.endsWithItsOutput() || host.hasEnded() || topics.hasCommittedAll(id, inputs))) {
             run.poll((key, value) -> {});
             endNs = System.nanoTime();
         }

@@ -19,6 +19,11 @@ public interface TopologyHost extends AutoCloseable {
      */
     OptionalLong runningSinceNs() throws LoadFailure;
 
+    /** Returns true if the application has ended by itself, after it has committed the results of all of its input. */
+    default boolean hasEnded() {
+        return false;
+    }
+
     /** Returns the resource usage of the JVM since its start, or zeros before that. */
     ProcessFigures usage();
 

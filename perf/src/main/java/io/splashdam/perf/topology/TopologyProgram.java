@@ -39,6 +39,9 @@ public final class TopologyProgram {
     /** The line that starts the clock. Repetitions are ignored. */
     public static final String RUNNING = "RUNNING";
 
+    /** Only a bounded job of Flink prints this line. */
+    static final String ENDED = "ENDED";
+
     static final String STOPPED = "STOPPED";
     static final String FAILED = "FAILED ";
 

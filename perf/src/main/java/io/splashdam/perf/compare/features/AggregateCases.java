@@ -23,7 +23,9 @@ final class AggregateCases {
     static OperatorCase count() {
         return OperatorCase.ofTable(
                 ORDERS_ONLY,
-                in -> in.orders().groupBy((key, order) -> order.item().product()).count(),
+                in -> in.orders()
+                        .groupBy((key, order) -> order.item().product())
+                        .count(),
                 (input, out) -> {
                     Map<String, Long> counts = new HashMap<>();
                     for (Message message : input) {
@@ -34,14 +36,13 @@ final class AggregateCases {
     }
 
     static OperatorCase reduce() {
-        return OperatorCase.ofTable(
-                ORDERS_ONLY, in -> in.orders().groupByKey().reduce(Order::larger), (input, out) -> {
-                    Map<String, Order> largest = new HashMap<>();
-                    for (Message message : input) {
-                        largest.merge(message.keyText(), message.order(), Order::larger);
-                    }
-                    largest.forEach((key, order) -> out.add(key, Orders.ORDER, order));
-                });
+        return OperatorCase.ofTable(ORDERS_ONLY, in -> in.orders().groupByKey().reduce(Order::larger), (input, out) -> {
+            Map<String, Order> largest = new HashMap<>();
+            for (Message message : input) {
+                largest.merge(message.keyText(), message.order(), Order::larger);
+            }
+            largest.forEach((key, order) -> out.add(key, Orders.ORDER, order));
+        });
     }
 
     static OperatorCase aggregate() {
@@ -58,7 +59,8 @@ final class AggregateCases {
     }
 
     static void add(Map<String, Total> totals, String key, Order order) {
-        totals.compute(key, (same, sum) -> Objects.requireNonNullElse(sum, Total.NONE).plus(order));
+        totals.compute(
+                key, (same, sum) -> Objects.requireNonNullElse(sum, Total.NONE).plus(order));
     }
 
     static OperatorCase cogroup() {
@@ -109,11 +111,14 @@ final class AggregateCases {
 
     static OperatorCase distinct() {
         return OperatorCase.ofEvents(
-                ORDERS_ONLY, in -> in.orders().deduplicate((key, order) -> order.id(), DISTINCT_PERIOD), (input, out) -> {
+                ORDERS_ONLY,
+                in -> in.orders().deduplicate((key, order) -> order.id(), DISTINCT_PERIOD),
+                (input, out) -> {
                     var forwardedMs = new LinkedHashMap<String, Long>();
                     for (Message message : input) {
                         long oldestMs = message.timestampMs() - DISTINCT_PERIOD.toMillis();
-                        while (!forwardedMs.isEmpty() && forwardedMs.firstEntry().getValue() < oldestMs) {
+                        while (!forwardedMs.isEmpty()
+                                && forwardedMs.firstEntry().getValue() < oldestMs) {
                             forwardedMs.pollFirstEntry();
                         }
                         Order order = message.order();

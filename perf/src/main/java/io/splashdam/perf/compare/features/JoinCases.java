@@ -29,6 +29,11 @@ final class JoinCases {
                 WITH_CUSTOMERS, in -> in.orders().join(in.customers(), Invoice::of), JoinCases::lookUp);
     }
 
+    static OperatorCase versionedTable() {
+        return OperatorCase.ofEvents(
+                WITH_CUSTOMERS, in -> in.orders().join(in.versionedCustomers(), Invoice::of), JoinCases::lookUp);
+    }
+
     static OperatorCase globalTable() {
         return OperatorCase.ofEvents(
                 WITH_FIXED_CUSTOMERS,

@@ -11,6 +11,9 @@ import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.GlobalKTable;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
+import io.splashdam.streams.kstream.Materialized;
+import io.splashdam.streams.state.Stores;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -60,6 +63,13 @@ record OperatorCase(
 
         KTable<String, Customer> customers() {
             return builder.table(topics.get(OperatorInput.SECOND_TOPIC), Consumed.of(Customer.class));
+        }
+
+        KTable<String, Customer> versionedCustomers() {
+            return builder.table(
+                    topics.get(OperatorInput.SECOND_TOPIC),
+                    Consumed.of(Customer.class),
+                    Materialized.as(Stores.persistentVersionedKeyValueStore("versions", Duration.ofMinutes(5))));
         }
 
         GlobalKTable<String, Customer> globalCustomers() {

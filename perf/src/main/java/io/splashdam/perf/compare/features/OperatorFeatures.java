@@ -26,6 +26,7 @@ final class OperatorFeatures {
             feature("window-final", "Final results of windows", WindowCases.finalResults()),
             feature("window-suppress", "Suppressed updates of windows", WindowCases.suppress()),
             feature("join-lookup", "Stream-table join", JoinCases.streamAndTable()),
+            feature("join-versioned", "Join with a versioned table", JoinCases.versionedTable()),
             feature("join-global", "Join with a global table", JoinCases.globalTable()),
             feature("join-tables", "Table-table join", JoinCases.tables()),
             feature("join-foreign", "Foreign-key join", JoinCases.foreignKey()),

@@ -131,6 +131,9 @@ final class OperatorInput {
 
     private <T> void add(int topic, String key, Serde<T> serde, T value) {
         messages.add(new Message(
-                topic, nextTimestampMs(), key.getBytes(UTF_8), serde.serializer().serialize("", value)));
+                topic,
+                nextTimestampMs(),
+                key.getBytes(UTF_8),
+                serde.serializer().serialize("", value)));
     }
 }

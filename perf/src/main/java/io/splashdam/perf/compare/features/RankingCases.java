@@ -78,7 +78,9 @@ final class RankingCases {
 
     private static <V> List<Ranked<String, V>> top(TreeSet<Map.Entry<String, V>> sorted) {
         List<Ranked<String, V>> top = new ArrayList<>();
-        sorted.stream().limit(LIMIT).forEach(row -> top.add(new Ranked<>(top.size() + 1, row.getKey(), row.getValue())));
+        sorted.stream()
+                .limit(LIMIT)
+                .forEach(row -> top.add(new Ranked<>(top.size() + 1, row.getKey(), row.getValue())));
         return top;
     }
 }

@@ -82,7 +82,10 @@ final class StatelessCases {
         return OperatorCase.ofEvents(
                 ORDERS_ONLY, in -> in.orders().mapAsync((key, order, call) -> ask(order)), (input, out) -> {
                     for (Message message : input) {
-                        out.add(message.key(), Orders.ORDER, ask(message.order()).join());
+                        out.add(
+                                message.key(),
+                                Orders.ORDER,
+                                ask(message.order()).join());
                     }
                 });
     }

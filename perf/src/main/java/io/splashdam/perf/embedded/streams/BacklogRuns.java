@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * partition. The output is read after the measured part of a run. Owned by one thread.
  */
 public final class BacklogRuns implements AutoCloseable {
-    private static final long POLL_NS = 5_000_000;
+    private static final long POLL_NS = 10_000_000;
     private static final Duration MAX_TIME = Duration.ofMinutes(30);
 
     private final Splashdam splashdam;
