@@ -28,6 +28,9 @@ class PerfCommandLineTest {
                 "compare --workloads pipeline,produce",
                 "compare --workloads pipeline-delays --set durability=os",
                 "compare --dir target --workloads pipeline-fly",
+                "compare --workloads features-fly",
+                "compare --workloads features,produce",
+                "compare --workloads features --app poll.ms=1",
                 "compare --broker-pid 1",
                 "compare --against b:1 --kafka-set a=b",
                 "compare --report no/such/directory.html",
@@ -67,6 +70,7 @@ class PerfCommandLineTest {
                 "nexmark --embedded a --queries 9",
                 "nexmark --embedded a --events 0",
                 "nexmark --embedded a --libraries kafka-streams",
+                "nexmark --embedded a --libraries flink",
                 "nexmark --embedded a --app state.dir=b",
                 "nexmark --bootstrap b:1 --libraries flink",
             })

@@ -193,6 +193,38 @@ class PipelineOperatorsTest {
         }
     }
 
+    @Test
+    void aRankingDoesNotReadItsRowsForEachComparison() {
+        AtomicInteger reads = new AtomicInteger();
+        Serde<String> counted = Serdes.serdeFrom(TEXT.serializer(), (topic, bytes) -> {
+            reads.incrementAndGet();
+            return TEXT.deserializer().deserialize(topic, bytes);
+        });
+        in.toTable(Materialized.with(TEXT, counted)).top(1, (key, value) -> "all", BY_NUMBER);
+        for (int i = 0; i < 500; i++) {
+            reads.set(0);
+            // Each row rises from the bottom of the heap to its top.
+            pipe("k" + i, "" + i, 0);
+            assertThat(reads).hasValueBetween(1, 3);
+        }
+    }
+
+    @Test
+    void aFunctionThatChangesARankedValueDoesNotChangeTheRanking() {
+        in.mapValues(value -> new byte[] {Byte.parseByte(value)})
+                .toTable(Materialized.with(TEXT, Serdes.ByteArray()))
+                .top(2, (key, value) -> "all", Comparator.comparing(value -> value[0]))
+                .toStream()
+                .foreach((group, rows) -> {
+                    results.add("" + rows.stream().map(row -> row.value()[0]).toList());
+                    rows.forEach(row -> row.value()[0] = 0);
+                });
+        pipe("ann", "5", 0);
+        pipe("bob", "3", 0);
+        pipe("cid", "4", 0);
+        assertThat(results).containsExactly("[5]", "[5, 3]", "[5, 4]");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"emit", "suppress before", "suppress behind"})
     void aFinalRankingIsForwardedOnceWhenItsWindowCloses(String way) {
