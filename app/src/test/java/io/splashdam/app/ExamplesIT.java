@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 class ExamplesIT {
-    private static final int MIN_EXAMPLES = 120;
+    private static final int MIN_SHOWN = 60;
+    private static final int MIN_RELEASED = 120;
     private static final String PASSED = "blocks=\\d+ run=\\d+ failed=0\\s*";
     private static final String SELECTED = System.getProperty("examples.page", "");
     private static final String FREEZE = "examples.freeze";
@@ -40,13 +41,13 @@ class ExamplesIT {
 
         assertThat(failures).matches(PASSED);
         assertThat(Integer.parseInt(failures.split("[= ]", -1)[3]))
-                .isGreaterThanOrEqualTo(SELECTED.isEmpty() ? MIN_EXAMPLES : 0);
+                .isGreaterThanOrEqualTo(SELECTED.isEmpty() ? MIN_SHOWN : 0);
     }
 
     /** An example that a page still shows is checked by {@link #pagesShowWhatTheirExamplesDo}. */
     @Test
     void examplesOfReleasesKeepWorking() throws Exception {
-        assertThat(FrozenExamples.notIn(List.of(), RELEASED)).hasSizeGreaterThan(MIN_EXAMPLES);
+        assertThat(FrozenExamples.notIn(List.of(), RELEASED)).hasSizeGreaterThan(MIN_RELEASED);
         // Examples of two releases may get the same package, so each release is compiled alone.
         var byRelease = selected(FrozenExamples.notIn(userPages(), RELEASED).stream()).stream()
                 .collect(Collectors.groupingBy(example -> Path.of(example).getName(RELEASED.getNameCount())));

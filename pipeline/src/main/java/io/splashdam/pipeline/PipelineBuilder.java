@@ -33,6 +33,45 @@ import org.slf4j.LoggerFactory;
 /**
  * Collects the parts of a {@link Pipeline}, which has an example. The order of the calls does not affect the results.
  * No argument may be null. Not thread-safe.
+ *
+ * <p>These rules decide whether the code of an application has changed:
+ *
+ * <ul>
+ *   <li>Your code is the jar or folder that builds the topology, other folders of the class path, and jars whose
+ *       packages begin with the same two names, such as {@code org.example}.
+ *   <li>Concurrent collections, {@code volatile} fields and fields that a function assigns are not compared. If a
+ *       function changes a mutable map, list, set or array, none of that kind is compared. Use {@code Map.of} or
+ *       {@code Map.copyOf} for parameters.
+ *   <li>A function that captures the time of the start or a random number counts as changed in each run. Keep such a
+ *       value in a static field with an initializer.
+ *   <li>Another version of the compiler can count as a change.
+ * </ul>
+ *
+ * <p>A renamed source with another topic or other settings is a new source, which warns if its topic has records. A new
+ * application is refused if it would repeat the results of a former one. A renamed pipeline is refused if its source
+ * would write the same events again.
+ *
+ * <p>A sink takes the types of new columns from the declared class. Otherwise it uses the class of the serde with which
+ * this pipeline writes the topic: a {@code JsonSerde}, or for keys one of Kafka's {@code Serdes}. Its last choice is
+ * the class in {@code withTypes} that has exactly the fields of the value. It guesses the type of a field that is an
+ * {@code Object} or has {@code @JsonSerialize}, but not that of a time with {@code @JsonFormat}.
+ *
+ * <ul>
+ *   <li>PostgreSQL rejects the character 0. A {@code text} column keeps the nanoseconds, the offset and the zone of a
+ *       time.
+ *   <li>An {@code Optional} has the type of its content. A sealed interface gets the column {@code @type} and the
+ *       columns of all its members. If your own table lacks {@code @type}, the sink omits that field.
+ *   <li>A key names its row by its value: the enum {@code "PAID"} loses its quotes, and the bytes of
+ *       {@code Serdes.Long()} become a number. With {@code withTypes}, declare the enum too, and set {@code key.class}
+ *       if the topology changes the key to a number.
+ *   <li>{@code Consumed.of(Status.class, Row.class)} reads an enum or a time with or without quotes, so the keys of an
+ *       application match those of a file.
+ * </ul>
+ *
+ * <p>{@code set(key, value)} takes all keys of a pipeline except those for the broker. The key {@code console} requires
+ * {@code splashdam-console}. An embedded broker has only one console, which stays open until the broker is closed.
+ * Plugins of Kafka Connect need the jars in the archive's {@code lib} on the class path. They open a loopback listener
+ * on an embedded broker.
  */
 public final class PipelineBuilder {
     private static final Logger log = LoggerFactory.getLogger(Pipeline.class);

@@ -11,6 +11,14 @@ import java.util.stream.Stream;
 /**
  * Counts what a pipeline has done in this process since its start. Its text has a line for each part. Immutable.
  *
+ * <p>A record that has waited since an earlier run counts as added. The console also counts the earlier runs of each
+ * process that ended orderly, back to the last reset or change of the steps. It says which steps have tasks in other
+ * processes. The numbers of combined and written updates can vary with timing, but the final results do not. With
+ * {@code exchange=local} and several threads, the steps before a repartitioning can count a record twice after a skip.
+ * A task counts at most 10,000 waiting results. A join warns if it has matched nothing. The console shows keys without
+ * a partner only to users who may read all inputs of the application. In the output of {@code --look}, a line with
+ * {@code out} is a result without a known input, such as that of a closed window.
+ *
  * @param steps the totals of each step of the applications. The text omits the steps that have forwarded each record once
  * @param losses describes the input that was deleted before it was read, each operator that has dropped more than
  *     {@code late.records.max.percent} of its records, and each sink with a {@link ConnectorStatus#rowConflict}

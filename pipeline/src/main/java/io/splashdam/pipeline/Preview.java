@@ -7,6 +7,22 @@ import org.jspecify.annotations.Nullable;
  * Says how the results of a pipeline's present code, the <i>candidate</i>, differ from the live results. Its text is the report of
  * {@code splashdam preview}. Immutable.
  *
+ * <p>The last value of each key counts for the updates of a table, and for a topic that is compacted, is read as a
+ * table, or has a sink with {@code upserting}. The columns of that sink are then the key, which is shown like
+ * {@code ('c4')}. Timestamps, headers, dead letters and results that a rollback has withdrawn do not count.
+ *
+ * <p>With {@code -o json}, the command prints this record, so the column {@code NEW} has the name {@code added}.
+ *
+ * <p>The windows and timers of the new code stop at the event time that the live ones have reached. Unchanged code
+ * gives the same results, with the exceptions of a recalculation and these:
+ *
+ * <ul>
+ *   <li>The live results may be from earlier code, or may lack late records that a replay counts. The report has a note
+ *       in both cases.
+ *   <li>Functions may use the current time or random numbers. Timers of the wall clock, expiring rows and windows that
+ *       only the wall clock has closed depend on the time too.
+ * </ul>
+ *
  * @param topics the topics that the applications write, by name
  * @param notes sentences about differences that need not come from the edit, and about results that are not compared
  * @param replayed the records that the applications have read in this preview

@@ -12,6 +12,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the options of a preview, such as {@code new PreviewOptions().key("alerts", "invoice")}.
  * No argument may be null. Not thread-safe.
+ *
+ * <p>The directory's folder {@code replay} has a copy of the input, the state and the results. Only its owner can read
+ * that folder, or a new file of differences. The key {@code skip} of the pipeline leaves out the records at which the
+ * new code fails with the given text. The skips of the live version apply anyway.
+ *
+ * <p>Without {@code DESCRIBE_CONFIGS}, a topic counts as compacted only if the pipeline declares that. A stopped
+ * embedded broker keeps its files unchanged, but it cannot start while its input is copied or its results are compared.
+ *
+ * <p>A schema registry is only read. New schemas stay in the preview's directory, so the registry does not check
+ * their compatibility. Serdes of Confluent, Apicurio and AWS Glue are told not to register if your settings name their
+ * classes. Register their new schemas first.
+ *
+ * <p>These obstacles stop a preview:
+ *
+ * <ul>
+ *   <li>{@code foreach} and asynchronous calls would run again for all records. Give them a test system, and allow
+ *       {@code app.NAME}.
+ *   <li>{@code delay} and {@code retry} would wait again, or a function chooses topics that the pipeline does not
+ *       declare. Declare the topics, and allow {@code app.NAME}.
+ *   <li>Input has expired, a global table has changed, or an output has other writers. Allow {@code topic.NAME}, and
+ *       expect differences.
+ *   <li>A source is new or has other settings. Deploy the source first. If its topic exists, you can also allow
+ *       {@code source.NAME}.
+ *   <li>The program itself configures a serde of such a library, or one of ours inside another serde. Give it
+ *       {@code auto.register.schemas=false}, and allow {@code app.NAME}.
+ *   <li>The live version is stopped, paused or stuck with records between its stages. Let it catch up, or allow
+ *       {@code topic.NAME} and expect differences.
+ *   <li>{@code upstream.applications} names an application outside the pipeline. Remove the setting for the preview.
+ * </ul>
  */
 public final class PreviewOptions {
     final Set<String> allowed = new TreeSet<>();

@@ -64,6 +64,45 @@ import org.jspecify.annotations.Nullable;
  * moves its files passes on all their rows. A service waits for a file of a mirror that has become empty, and for an
  * incomplete compressed or Parquet file. It reads a new file that keeps growing after ten times {@code settle.ms}.
  *
+ * <p>A file counts as deleted if {@code path} stops selecting it. It counts as deleted and new if both its path and its
+ * content change, or if the fields from its path change. A Parquet file with other bytes counts as edited, and so does
+ * a last line that was read and then gets more text. A line that has not been read may be corrected at any time.
+ *
+ * <p>A mirror can become a feed at any time. The reverse counts as an edit if the files have changed, and so does a
+ * switch between events and a table. If you change a source {@code log} to a mirror, the mirror replaces all records of
+ * the topic, also those of other producers.
+ *
+ * <p>With {@code withoutIds()}, only the further lines arrive if an overwritten file begins with all its earlier lines.
+ * If only tables, sinks that upsert, or {@code deduplicate} read the topic, new files are not compared unless you
+ * declare the id. The period of {@code deduplicate} must then cover the overlap of the files. Serial ids need about one
+ * byte each in the index, as long as none has returned.
+ *
+ * <p>If events look up the rows of a mirror, a run recalculates when the changes would alter their results. A feed for
+ * a table or for a sink that upserts stops at a file whose path precedes one that has been read, unless it can read
+ * both again.
+ *
+ * <p>A directory stands for the files directly in it. The other ignored endings are {@code .temp}, {@code .partial},
+ * {@code .filepart}, {@code .crdownload}, {@code .download}, {@code .uploading}, {@code .writing}, {@code .swp},
+ * {@code .swx}, {@code .lock} and {@code ~}. A folder with the value {@code __HIVE_DEFAULT_PARTITION__} gives null. A
+ * row whose field differs from its folder is rejected. A bounded run can fail while Spark's {@code _temporary} is in
+ * the folder of a mirror.
+ *
+ * <p>A service waits ten times {@code settle.ms} for an edit, a deletion, or a last line without a line end. A service
+ * checks earlier content for edits at 100 MB/s. In a file of events with more than 1 MiB, appended lines can therefore
+ * arrive before an edit is found.
+ *
+ * <p>In an inbox, a service reads a file after {@code settle.ms}, including an unfinished last line. If an upload
+ * continues in one of the last 200 moved files, the source warns and reads the rest. That requires both folders on one
+ * file system.
+ *
+ * <p>A source can continue on another machine. If a file of a mirror or a table differs there, it counts as an edit
+ * only if it is newer than the last reading. Otherwise the source stops until you replace the file, or confirm it with
+ * {@code touch}.
+ *
+ * <p>A damaged compressed file is rejected after its last whole line. A skipped JSON object with an unclosed quote or
+ * brace takes the rest of its line with it. In Parquet, bytes arrive as hexadecimal digits with PostgreSQL's prefix,
+ * and Spark's {@code INT96} arrives as an instant.
+ *
  * <p>Immutable: the fields of a copy are set before it is returned.
  */
 public final class DataFiles implements RereadableSourceConnector {

@@ -48,6 +48,24 @@ import java.util.Optional;
  * <p>The order is guaranteed within a partition, but the files of different partitions do not appear at the same
  * moment. A late record goes to a further file in the folder of its day. A full disk is retried.
  *
+ * <p>After a crash, the next start finishes the open files. DuckDB needs {@code allow_quoted_nulls = false} to tell an
+ * empty text from null in CSV. Spark 4.3 needs {@code spark.sql.timeType.enabled=true} for a {@code time}, and
+ * {@code spark.sql.timestampNanosTypes.enabled=true} for nanoseconds, which {@code Instant.now()} can have.
+ *
+ * <p>These rules apply in a bucket:
+ *
+ * <ul>
+ *   <li>The lag of a sink includes up to {@code roll.ms}, because its offsets advance when it publishes an object.
+ *   <li>If another program removes a finished object at once, and the sink is killed at that moment, the object appears
+ *       again.
+ *   <li>A sink that another process has replaced can publish no further records, so {@code recalculate --take-over}
+ *       works while the former sink runs. If the former sink was frozen during a recalculation, it can still delete
+ *       newer results, unless the server supports {@code If-Match} for deletions.
+ *   <li>A sink uploads each object to {@code .staged-ID} and then copies it, so a bucket with versioning keeps its
+ *       bytes twice.
+ *   <li>Each upload has the header {@code Content-MD5}, so buckets with Object Lock work too.
+ * </ul>
+ *
  * @param extension the extension of the file names, such as {@code jsonl}
  * @param rollBytes {@code roll.bytes}: the commit with which a file reaches this size is its last one
  * @param rollMs {@code roll.ms}: the time after its first record at which a file gets its final name; 0 for a file per commit

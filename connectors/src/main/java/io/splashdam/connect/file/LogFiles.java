@@ -22,12 +22,50 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows a log file: {@code LogFiles.of(Path.of("access.log"))}. Each line is read once, also when the file is rotated or truncated
- * while the source runs, is paused or stopped. The limitations are listed in {@code docs/guides/files.md#logs}. A rewritten file
+ * while the source runs, is paused or stopped. The exceptions are listed below. A rewritten file
  * is read again from its beginning, which the summary of a pipeline reports. Use {@link DataFiles} for data that may be edited.
  *
  * <p>The source also follows a directory that is renamed, as from {@code logs} to {@code logs.old}, and created again.
  * Rotated files with the same modification time are ordered by their names. NUL bytes at the beginning of a file are
  * skipped; they appear when a program keeps its old position in a truncated log.
+ *
+ * <p>Symbolic links are followed. The globs of {@code rotated.files} replace the usual names, and {@code **} matches
+ * only one level. Set them too if another program writes a file such as {@code app.2.log}. A copied or moved log
+ * continues at its position if it keeps its name and the lines that were read. If you point {@code path} to another
+ * file, that file is read from its beginning.
+ *
+ * <p>Lines can be lost in these cases:
+ *
+ * <ul>
+ *   <li>A file is deleted before it has been read. Keep enough rotated files for the longest stop. The source warns
+ *       only if it had begun the file.
+ *   <li>logrotate loses lines with {@code copytruncate}, and with {@code compress}. Use {@code create} and
+ *       {@code delaycompress}.
+ *   <li>An unread file is compressed with anything but gzip.
+ *   <li>A new file begins with all that was read of a deleted, truncated, copied or compressed file, or shares 64 KiB
+ *       with its predecessor. The source takes it for the same file. Lines with timestamps rule this out.
+ *   <li>Lines that were read are replaced with others of the same length. Use {@code DataFiles} for data that may be
+ *       edited.
+ *   <li>After a change of {@code rotated.files}, newly found files are older than the last lines that were read.
+ * </ul>
+ *
+ * <p>Lines can be repeated in these cases:
+ *
+ * <ul>
+ *   <li>Lines that were read are edited or removed, or a shorter version of the file is restored.
+ *   <li>A copy is written directly to the followed file, and pauses for longer than {@code rotation.wait.ms}.
+ *   <li>The file is copied to a rotated name, and is not truncated, as with logrotate's {@code copy}.
+ *   <li>A program writes to a file of less than 64 KiB that was compressed, or moved to another file system.
+ *   <li>A rotated file is moved away, and returns after more than a minute, or seven days with {@code rotated.files}.
+ * </ul>
+ *
+ * <p>Lines can be late or split in these cases:
+ *
+ * <ul>
+ *   <li>A rotated file is not readable at first, or is written to for longer than {@code rotation.wait.ms}.
+ *   <li>A bounded run finds an unfinished last line, or {@code copytruncate} cuts a line.
+ *   <li>Several programs write to one log, or the clock is set back while several files are unread.
+ * </ul>
  *
  * @param charset the charset of files without a byte order mark; if it is null, UTF-8 is assumed and text is not validated
  * @param maxRecordBytes the size above which a record is rejected

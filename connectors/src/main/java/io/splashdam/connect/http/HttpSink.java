@@ -23,6 +23,20 @@ import org.jspecify.annotations.Nullable;
  * {@code bulk}, deleting a missing document and creating an existing one count as success. Offsets are not used as
  * versions of documents, because updates would be lost if a topic is created again or gets more partitions.
  *
+ * <p>With a schema registry, a value that begins with a zero byte must have a schema. To send such bytes unchanged, set
+ * a {@code header.Content-Type} that is not JSON.
+ *
+ * <p>These rules apply to {@code bulk}:
+ *
+ * <ul>
+ *   <li>A binary key is encoded in base64, and a key of more than 512 bytes is hashed. A record without a key gets the
+ *       id {@code TOPIC-PARTITION-OFFSET-TOPIC_ID-CHECKSUM}.
+ *   <li>A document with the status 400 is a bad record. Overload and a {@code cluster_block_exception}, as for a full
+ *       disk, are retried. A missing index or permission stops the sink.
+ *   <li>If the server executes a request long after its timeout, an older value can reappear until the key is written
+ *       again. Raise {@code timeout.ms} for such a server.
+ * </ul>
+ *
  * @param bulk the settings of {@link Format#BULK}; null with the other forms
  * @param clock converts the date of a {@code Retry-After} header to a delay
  */

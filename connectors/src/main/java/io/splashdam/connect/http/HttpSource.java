@@ -26,6 +26,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With gzip, a signature may cover the compressed or the original body. Headers that begin with {@code ce-} are
  * percent-decoded. If a pipeline has several sources, the token of any of them opens the other pages of the port.
+ *
+ * <p>A killed process can delay the readers of the topic for {@code transaction.timeout.ms} (10 s) or somewhat longer.
+ * A recalculation that would empty the topic, for example after a change of {@code key}, needs {@code --allow}. Use
+ * {@code accept} after you have replaced another source with this one.
+ *
+ * <p>If a header goes to the field {@code type}, and the body has that field too, the body's value becomes
+ * {@code body_type}. A body that is not an object becomes the field {@code data}. The source answers the
+ * {@code OPTIONS} request with which CloudEvents validates an address. If that request has no {@code Authorization},
+ * put the token into the URL.
  */
 public abstract sealed class HttpSource implements SourceConnector {
     /** Specifies how a sender signs its requests. All schemes use HMAC-SHA256. */

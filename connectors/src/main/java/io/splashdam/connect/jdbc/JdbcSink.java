@@ -60,6 +60,46 @@ import java.util.Optional;
  * batch, and PostgreSQL's deferred constraints are checked at once. If the class of the values is unknown, or a type
  * changes in MySQL, a change that needs a new table is found only at the end of the replacement.
  *
+ * <p>An empty text becomes NULL if the column's type has no empty text, except in SQLite. The sink rejects a number for
+ * a time, {@code 12.000} for an integer, and an offset or time of day that the column would drop. A binary key is
+ * rejected, unless its class is a number. If a topic is written again, the records that retention has deleted are
+ * reported as missed.
+ *
+ * <p>The sink can reorder the changes of different rows within a batch. If a batch violates a deferred constraint, a
+ * record that depends on a later record can become a dead letter too.
+ *
+ * <p>The newest record of a row wins. Records with the same key and partition keep their order, unless a topology has
+ * changed that key without {@code repartition()}. An older record still writes the columns that no newer record has,
+ * and a deletion counts for all columns. With equal timestamps, the later record of a partition or the later line of
+ * the files wins. After a start, the sink fills its index of the rows from its topics. The index then also counts
+ * rejected records, and misses those that retention has deleted. No index is needed if the records have the key of
+ * their row, and are in the partition that Kafka's Java client would choose.
+ *
+ * <p>The sink marks its table with a constraint {@code splashdam_…}, and records the log that has written it in the
+ * table of offsets. A recalculation replaces a table in one of two ways:
+ *
+ * <ul>
+ *   <li>A table that the sink has created is filled through a staging table {@code splashdam_new_…}, which needs as
+ *       much space again. A changed key, a changed type or a removed column needs a new table. That is refused while
+ *       the table has a column of yours, or while your view, index, trigger or constraint depends on it. Only
+ *       PostgreSQL's grants are copied, and H2 and MySQL exchange the tables in two transactions.
+ *   <li>A declared table is never dropped. One transaction lasts for the whole replacement, so other writers of a
+ *       SQLite file wait. To keep your other columns, the sink needs the privilege to create temporary tables, and
+ *       triggers see each row inserted twice. MySQL's columns with {@code ON UPDATE} get their defaults.
+ * </ul>
+ *
+ * <p>These notes apply to single databases:
+ *
+ * <ul>
+ *   <li>PostgreSQL gets batches of at least 500 new rows with {@code COPY}. If a key exists, the server logs a harmless
+ *       error, and the sink writes that batch row by row. The driver's {@code reWriteBatchedInserts=true} works too.
+ *   <li>In MySQL and MariaDB, an {@code Instant} gets a {@code DATETIME(6)} in UTC.
+ *   <li>H2 can keep half of a transaction in its file after a kill. The sink prevents that for its own writes with
+ *       {@code WRITE_DELAY=0}, which requires an administrator, and does not help with H2 as a server.
+ *   <li>If a lost machine leaves a transaction open in PostgreSQL or MySQL, the next instance ends that session after
+ *       15 seconds. Both instances must log in as the same user.
+ * </ul>
+ *
  * @param columns the columns to write, each from the field with its name; other fields are ignored. If there are none,
  *     all columns of the table are used, and a record with a field that has no column is rejected
  * @param keyColumns a record upserts the row with the same values in these columns. A record without a value deletes

@@ -39,6 +39,25 @@ import org.jspecify.annotations.Nullable;
  * <p>MySQL's {@code TIMESTAMP} is read as an instant in UTC, and so is a {@code DATETIME} with the comment
  * {@code instant in UTC}, unless the source reads a query. Values of {@code TINYINT(1)} other than 0 and 1 are numbers.
  *
+ * <p>The default of {@code db.timezone} is the zone of this process for PostgreSQL and H2, that of the server for
+ * MySQL, and UTC for SQLite.
+ *
+ * <p>With a timestamp in PostgreSQL, the source waits for all transactions that began before the timestamp, also those
+ * that have only read. A standby or a foreign table of PostgreSQL requires the delay.
+ *
+ * <p>The source stops if its URL leads to another database, which includes {@code pg_upgrade}. Without a timestamp, it
+ * also stops if the highest id is below its position. The source does not notice every change. A copy of PostgreSQL's
+ * data directory looks like a failover. A SQLite file that is replaced in its place counts as the same database. So
+ * does any server behind a known address, unless it is a PostgreSQL that allows {@code pg_control_system()}. Ids that
+ * begin again are not noticed if they pass the position between two runs.
+ *
+ * <p>Deleting the newest row does not stop the source if its id came from {@code serial}, an identity column,
+ * {@code AUTO_INCREMENT} or {@code AUTOINCREMENT}. In PostgreSQL, the user needs {@code SELECT} on the sequence for
+ * this.
+ *
+ * <p>H2's {@code ARRAY}, {@code ROW} and {@code JAVA_OBJECT} are rejected. So is a blob of SQLite outside a
+ * {@code BLOB} column.
+ *
  * @param table a name, or a query in parentheses with an alias
  * @param incrementing a column that identifies a row and whose values only grow; a NULL stops the source
  * @param timestamp the column with the time of the last change, so that changed rows are read again; null reads only

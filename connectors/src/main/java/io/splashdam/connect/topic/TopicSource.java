@@ -18,6 +18,16 @@ import java.util.function.Supplier;
  * "orders")}. Keys, values, headers and timestamps are preserved, but offsets are not. A record goes to the partition
  * with the same number, modulo the number of partitions of the target topic.
  *
+ * <p>New partitions are copied too. If the other topic loses records, these rules apply:
+ *
+ * <ul>
+ *   <li>If the other topic is deleted and created again, it is copied from its beginning. Uncopied records of the old
+ *       topic are lost, and records of the first two seconds can arrive twice. Kafka before 2.8 has no topic ids that
+ *       show this, so give the connector a new name there.
+ *   <li>If retention deletes records before they are copied, the source continues, and reports the loss.
+ *   <li>If the other topic loses records and ends before the source's position, the source stops copying.
+ * </ul>
+ *
  * @param cluster opens a connection, which the source closes
  */
 public record TopicSource(Supplier<LogConnection> cluster, String topic) implements SourceConnector {

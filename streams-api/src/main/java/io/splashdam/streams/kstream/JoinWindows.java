@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * JoinWindows.ofTimeDifferenceAndGrace(Duration.ofMinutes(5), Duration.ofSeconds(10)).before(Duration.ZERO)
  * }</pre>
+ *
+ * <p>A late record is never reported as having no partner. The exception is {@code processing.order=arrival} without
+ * watermarks or {@code withLateRecords}, where it is joined with null, as in Kafka Streams.
  */
 public class JoinWindows extends Windows<Window> {
     /** How much earlier a record of the other stream may be, in milliseconds. */

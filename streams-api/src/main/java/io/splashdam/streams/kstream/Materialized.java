@@ -31,6 +31,31 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe. The methods that begin with {@code with} change this object and return it. A null serde means
  * the serde of the upstream operator, or else the application's default.
  *
+ * <p>Each start compares the stores with their earlier definitions, as {@code docs/guides/changes.md#keeping-the-state}
+ * describes. An unnamed store gets its earlier data if only one had the same method, inputs, windows and serdes. An
+ * application without permission for the topic of the definitions starts with a warning, unless it repartitions with
+ * {@code exchange=packed}. The check has these limits:
+ *
+ * <ul>
+ *   <li>It does not see what functions calculate, including partitioners and timestamp extractors.
+ *   <li>It misses changes of keys with your own mapper, of enums with {@code @JsonValue}, and of the subclasses of a
+ *       key of {@code JsonSerde}. With {@code withTypes}, it misses changed fields in the keys of stores without a
+ *       changelog.
+ *   <li>It does not check the forms of keys in {@code delay}, {@code retry}, {@code mapAsync}, {@code deduplicate},
+ *       global tables, or tables whose input is their changelog.
+ *   <li>{@code plan} reads no values, so it misses some that a serde cannot read, such as an aggregate of
+ *       {@code withTypes} that changes from {@code Integer} to {@code Long}. The application stops at such a value, and
+ *       no handler can skip it. If the value is a bad row from a table's input, recalculate with
+ *       {@code deserialization.exception.handler=continue}.
+ *   <li>{@code plan} also misses a changed retention of a store without a changelog, which stops the application.
+ * </ul>
+ *
+ * <p>While a new store of a table is filled, the instance is {@code REBALANCING}. Existing stores and outputs get no
+ * row twice. All operators behind a new aggregation or foreign-key join get its results. Behind other new stores, the
+ * existing rows only go to output topics that have never had a record. Aggregations of streams and of final results are
+ * not filled. Neither are other stores of windows, {@code toTable} behind another operator, and {@code transformValues}
+ * with stores of its own.
+ *
  * @param <S> the type of the store; it is only checked by the compiler
  */
 public class Materialized<K, V, S extends StateStore> {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * SessionWindows.ofInactivityGapAndGrace(Duration.ofMinutes(30), Duration.ofMinutes(1))
  * }</pre>
+ *
+ * <p>A record that belongs to a closed session begins a second session. With a longer
+ * {@code Materialized.withRetention}, it updates the first session instead.
  */
 public final class SessionWindows {
     private final long gapMs;

@@ -14,6 +14,19 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * TimeWindows.ofSizeAndGrace(Duration.ofMinutes(5), Duration.ofSeconds(10)).advanceBy(Duration.ofMinutes(1))
  * }</pre>
+ *
+ * <p>In a pipeline, a window without a grace period stays open, as {@code docs/guides/time.md#windows-that-stay-open}
+ * describes. It closes at its end if a processor uses its store. It also does so if the store is in memory, has no
+ * changelog, has its own {@code retention.ms}, or comes from your own supplier, unless a built-in store has
+ * {@code withRetention}. A window that has closed stays closed if you remove the limit, until you recalculate.
+ *
+ * <p>The end of the input calls no punctuations. It waits for a {@code delay} or {@code retry} only if a window or a
+ * join of streams follows. In a cycle, results that return to closed windows are late.
+ *
+ * <p>If two tables of windows are joined, each waits for a lagging input, but for at most a day of event time plus the
+ * retention. They also keep their windows for held records, so use watermarks with {@code idleAfter} if an input can be
+ * quiet for long. A store from your own supplier keeps nothing beyond its retention. The join has a result for each
+ * change of either table.
  */
 public final class TimeWindows extends Windows<TimeWindow> {
     /** The size of a window in milliseconds. */

@@ -17,6 +17,16 @@ import java.time.Duration;
  *
  * <p>The semantics are those of Apache Flink's bounded out-of-orderness and idleness. Immutable.
  *
+ * <p>Without watermarks, stream time advances to 12:06 only after a wait in which no record of 12:06 or earlier has
+ * arrived. The wall clock must also have passed 12:06 by the length of the wait. If the wait delays output,
+ * {@code awaitCaughtUp} returns only after the wait. A bounded run ends without the wait. If Splashdam repartitions an
+ * input because of its keys, a partition that falls silent holds stream time for two minutes. If the input also feeds
+ * timers, only the wait applies. The time of processors, and of tables with a time to live, waits only behind held
+ * records.
+ *
+ * <p>With {@code thenByWallClock}, time does not pass the last poll of a source. After a freeze of the process, it
+ * stands still for two seconds, so that waiting records are read first.
+ *
  * @param outOfOrdernessMs how much older than the latest record of its partition a record may be, in milliseconds
  * @param idleAfterMs after how many milliseconds without new records a partition is idle and no longer holds the
  *     watermark back, by the wall clock. Only a partition that has been read to its end becomes idle. {@link #NEVER}

@@ -16,6 +16,29 @@ import java.util.stream.Collectors;
  *
  * <p>The match that begins first is reported, and the search continues after its last event. An event therefore belongs to at most one match.
  * Conditions must depend only on their arguments, because they may be called again for the same event.
+ *
+ * <p>A key forgets the events that no partial match needs. These rules apply to a late record that is older than a
+ * forgotten event of its key:
+ *
+ * <ul>
+ *   <li>If it refutes a partial match, or is the last event that a match waits for, it counts like any other record.
+ *   <li>If it begins or otherwise changes a partial match in a pattern with {@code next}, {@code consecutive()} or
+ *       {@code notFollowedBy}, that partial match is neither complete nor incomplete, even if it would have been a true
+ *       match.
+ *   <li>If it does so in any other pattern, the match is reported if it becomes complete, but never as incomplete. Its
+ *       steps may take later events in place of forgotten ones.
+ * </ul>
+ *
+ * <p>Other partial matches are reported as usual. A batch that is newer than all forgotten events of its keys loses no
+ * result, even if it is late by the wall clock. For this, a pipeline stores one time for each key, if the pattern has
+ * {@code next}, {@code consecutive()} or {@code notFollowedBy}, or if you use {@code incomplete()}. With
+ * {@code keepInput} or a limited {@code windows.open.ms}, and outside of a pipeline, no such time is stored, and the
+ * forgotten events of all keys of a task count. {@code notFollowedBy} of two streams remembers payments, and can
+ * therefore decide more late orders.
+ *
+ * <p>Events are stored with the serde of the stream. A record that completes or refutes the oldest partial match may
+ * exceed the limit of events. An edited condition counts like any other edited function. If it throws an exception for
+ * a kept event, the error names that event, and a skip removes it.
  */
 public final class Pattern<V> {
     /** The default of {@link #withLimit}. */

@@ -5,7 +5,16 @@ import java.util.Set;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the partitions to which a record is written. Several stream threads may call it at the same time. */
+/**
+ * Chooses the partitions to which a record is written. Several stream threads may call it at the same time.
+ *
+ * <p>This partitioner puts each window into the partition of its plain key, where aggregations keep it:
+ *
+ * <pre>{@code
+ * StreamPartitioner<Windowed<String>, Long> byPlainKey = (topic, windowed, value, count) ->
+ *         Optional.of(Set.of(Utils.toPositive(Utils.murmur2(windowed.key().getBytes(UTF_8))) % count));
+ * }</pre>
+ */
 @FunctionalInterface
 public interface StreamPartitioner<K, V> {
 

@@ -26,6 +26,10 @@ import tools.jackson.databind.JsonNode;
  * class finds the version that was registered from the same file, whatever the subjects of its references are, and also with Avro's
  * {@code stringType=String}. It adds the classes of its schema to Avro's list of trusted classes. With {@code use.latest.version}, an
  * Avro value with a field that the latest version lacks is refused.
+ *
+ * <p>A schema that the subject of an output refuses is a serialization error. In Apache's Kafka Streams and in the jar
+ * that replaces it, a serde waits for an unavailable registry without a limit. With Apache's library, this requires
+ * that you pass {@code application.id} to the serde's {@code configure}.
  */
 public final class SchemaSerdes {
     private SchemaSerdes() {}
