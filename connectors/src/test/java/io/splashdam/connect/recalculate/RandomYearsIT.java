@@ -19,7 +19,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the results of random years with SQL on a model that remembers everything. See docs/internals/testing.md. */
+/**
+ * Compares the results of random years with SQL on a model that remembers everything. See docs/internals/testing.md.
+ *
+ * <p>The options are {@code -Dyears.count}, {@code -Dyears.first} and {@code -Dyears.threads}.
+ */
 class RandomYearsIT {
 
     @TempDir

@@ -16,7 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Adds replicas under the throttle of the leader, of the follower, or of both (KIP-73). */
+/**
+ * Adds replicas under the throttle of the leader, of the follower, or of both (KIP-73).
+ *
+ * <p>The options are {@code -Dthrottle.rate} and {@code -Dthrottle.seconds}.
+ */
 @Timeout(180)
 class ThrottledReplicationIT {
     private static final int RATE = Integer.getInteger("throttle.rate", 1_000_000);

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Two instances with small heaps count a large backlog in windows. One is ten times slower, and is down for a while.
  * Its session outlasts that, so the records of the other one wait for it.
+ *
+ * <p>The options are {@code -Dbacklog.outage.seconds} and {@code -Dbacklog.records}.
  */
 @Tag("soak")
 class LargeBacklogIT {

@@ -40,7 +40,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stops random pipelines while records are on their way, saves them, lets them go on, returns, rescales and continues. */
+/**
+ * Stops random pipelines while records are on their way, saves them, lets them go on, returns, rescales and continues.
+ *
+ * <p>The option is {@code -Drescale.seed}.
+ */
 @Tag("scaled")
 class RandomRescaleIT {
     private static final Serde<String> TEXT = Serdes.String();

@@ -20,7 +20,30 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
-/** Runs the pipeline of one seed with faults, lets it come to rest, and compares its results with the expected ones. */
+/**
+ * Runs the pipeline of one seed with faults, lets it come to rest, and compares its results with the expected ones.
+ *
+ * <p>The range of a seed selects its kind of scenario. In most ranges, {@code late.records.wait.ms} is 0, because the
+ * wait would hide faults of the order.
+ *
+ * <pre>
+ *     negative  serdes that keep values as objects, lose data, or depend on the topic; mutable values
+ *            0  random operators. A third of the seeds has watermarks, delays, retries or outer joins
+ *    5,000,000  joins of tables, mostly by a foreign key, while their producers lag
+ *    9,000,000  chains of up to four windows and joins
+ *   10,000,000  held records before joins with shared tables
+ *  400,000,000  inputs that hold time, in any order
+ *  410,000,000  a source that writes snapshots, pauses, aborts and restarts
+ *  420,000,000  a writer that stops and continues
+ *  430,000,000  timers
+ *  440,000,000  timers whose input arrives in batches (Deliveries)
+ *  470,000,000  patterns of events, with and without such batches
+ *  600,000,000  a task that finds a misplaced key while it runs
+ *  700,000,000  inputs that get more partitions and another partitioner
+ *  800,000,000  chains and cycles of applications that find each other
+ *  900,000,000  results of one record that take paths of different lengths, and meet again
+ * </pre>
+ */
 final class Simulation {
     private static final long STEP_MS = 20;
 

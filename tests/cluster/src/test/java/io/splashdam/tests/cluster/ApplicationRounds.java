@@ -12,7 +12,11 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.ElectionType;
 
-/** Runs all {@link SumPrograms} on three nodes, of which a random one suffers a fault in each round. */
+/**
+ * Runs all {@link SumPrograms} on three nodes, of which a random one suffers a fault in each round.
+ *
+ * <p>The option is {@code -Dcluster.lasting.every}.
+ */
 final class ApplicationRounds {
     /** A little longer than the session of a broker, so that it is fenced in some rounds only. */
     private static final int MAX_FAULT_MS = 5_500;

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Flink's Kafka sink uses a new transactional id for each subtask and checkpoint. A single node with the default heap is
  * killed, and later the job fails and recovers from its checkpoint.
+ *
+ * <p>The option is {@code -Dflink.ids}.
  */
 @Tag("soak")
 @Timeout(value = 1, unit = TimeUnit.HOURS)

@@ -18,6 +18,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Starts the current build on a copy of the data that the brokers of each release have written, and continues the work. A
  * failure means that users cannot upgrade. Change the code then, and never the data (docs/internals/formats.md).
+ *
+ * <p>The archives {@code node*.zip} and {@code cluster.zip} have killed nodes and their backups, with producers,
+ * transactions, groups, share groups, users, ACLs and schemas. {@code pipeline.zip} and {@code shop.zip} have windows,
+ * sessions, joins, versioned stores, retries, open calls, schemas, a foreign-key join and a ranking. {@link
+ * ReleasedPipelinesIT} describes the other archives.
  */
 class ReleasedDataIT {
     private static final String WITHOUT_SHARE_GROUPS = "0.2.0";

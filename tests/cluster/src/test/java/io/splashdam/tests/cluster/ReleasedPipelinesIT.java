@@ -18,6 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Continues the pipelines that each release has run, and compares their results with ones that were calculated by hand from the
  * input. A failure means that users cannot upgrade. Change the code then, and never the data (docs/internals/formats.md).
+ *
+ * <p>{@code revenue.zip} has the first pipeline, {@code writers.zip} topics with several sources, and
+ * {@code alerts.zip} pending timers. {@code store.zip} has a killed service and its savepoint, with mirrors, feeds, a
+ * log, a database as source and as sink, a file sink, {@code deduplicate} and a skipped record.
  */
 class ReleasedPipelinesIT {
     private static final Path FIRST_RELEASE = ReleasedArchives.RELEASES.resolve("0.2.0");

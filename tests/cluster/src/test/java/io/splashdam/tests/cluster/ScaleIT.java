@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Measures a large cluster in which the controllers and one broker are real processes. Both products get the same
  * {@link ScaleLayout}, Java options and requests. Times are printed and not asserted.
+ *
+ * <p>The options are {@code -Dscale.controllers} and {@code -Dscale.java}.
  */
 class ScaleIT extends ClusterFixture {
     private static final int CONTROLLERS = Integer.getInteger("scale.controllers", 3);

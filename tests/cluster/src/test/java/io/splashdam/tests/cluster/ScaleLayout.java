@@ -15,6 +15,9 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 /**
  * Places partitions with three replicas. Broker 1 is the real one. Each round has a broker that is fenced in it, whose
  * partitions are spread over all topics. The remaining partitions are placed at random on the other brokers.
+ *
+ * <p>The options are {@code -Dscale.brokers}, {@code -Dscale.led}, {@code -Dscale.partitions}, {@code -Dscale.rounds},
+ * {@code -Dscale.shared} and {@code -Dscale.topics}.
  */
 final class ScaleLayout {
     static final int REAL_BROKER = 1;

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Random topologies with watermarks give the same results embedded and on 1, 2 and 4 instances. A round is one topology,
  * and the rounds of a wave run at the same time. Each loses a broker, an instance under load, and one during endInput.
+ *
+ * <p>The option is {@code -Dwatermarks.rounds}.
  */
 class WatermarkRoundsIT extends ClusterFixture {
     private static final int TOPOLOGIES = Integer.getInteger("watermarks.rounds", Soak.size(100));

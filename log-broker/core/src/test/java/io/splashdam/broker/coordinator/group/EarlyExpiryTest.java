@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 /**
  * Programs leave transactional ids and producers behind, on a broker with a fifth of the default heap
  * (docs/internals/design/limits.md).
+ *
+ * <p>The option is {@code -Dchurn.days}.
  */
 class EarlyExpiryTest {
     private static final Owner ALICE = Owner.named("User:alice");

@@ -8,7 +8,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Simulates clusters whose producers write more than the network or the disks can take. */
+/**
+ * Simulates clusters whose producers write more than the network or the disks can take.
+ *
+ * <p>They offer 3 to 1,000 times as much. Retries may add at most 10 % to the logs, and the backlog must vanish
+ * afterwards.
+ */
 class OverloadSimulationTest {
     private static ClusterSimulation simulation(Consumer<Cluster> scenario) {
         return new ClusterSimulation(ModelController::new, "log-broker/core", OverloadSimulationTest.class, scenario);

@@ -8,6 +8,8 @@ import org.apache.kafka.common.message.ApiMessageType;
 /**
  * Random requests of all APIs that break several rules at once, to compare the order in which both brokers validate
  * requests. The same seed generates the same requests.
+ *
+ * <p>The options are {@code -Dcombinations.count} and {@code -Dcombinations.seed}.
  */
 final class CombinationSteps {
     static final long SEED = Long.getLong("combinations.seed", 1);
