@@ -1,5 +1,7 @@
 package io.splashdam.connect.internal.parse;
 
+import static io.splashdam.connect.internal.parse.PlainRows.HIGH_BITS;
+import static io.splashdam.connect.internal.parse.PlainRows.ONES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Objects;
@@ -12,6 +14,7 @@ import tools.jackson.core.JsonParser;
  */
 public final class ObjectFields {
     private byte[] json = {};
+    private int end;
     private int at;
     private int nameFrom;
     private int nameTo;
@@ -21,21 +24,27 @@ public final class ObjectFields {
 
     /** Begins before the first field. Returns false if the bytes are no object. */
     public boolean open(byte[] object) {
-        json = object;
-        at = afterSpace(0) + 1;
-        return at <= json.length && json[at - 1] == '{';
+        return open(object, 0, object.length);
+    }
+
+    /** Does the same for a part of an array. All bounds are indexes of that array. */
+    public boolean open(byte[] bytes, int from, int to) {
+        json = bytes;
+        end = to;
+        at = afterSpace(from) + 1;
+        return at <= end && json[at - 1] == '{';
     }
 
     /** Moves to the next field. Returns false at the end of the object. */
     public boolean next() {
         at = afterSpace(at);
-        if (at >= json.length || json[at] != '"') {
+        if (at >= end || json[at] != '"') {
             return false;
         }
         nameFrom = at + 1;
         nameTo = endOfString(nameFrom);
         int value = afterSpace(afterSpace(nameTo + 1) + 1);
-        if (value >= json.length) {
+        if (value >= end) {
             return false;
         }
         isString = json[value] == '"';
@@ -47,7 +56,7 @@ public final class ObjectFields {
 
     private int afterSpace(int from) {
         int index = from;
-        while (index < json.length && isSpace(json[index])) {
+        while (index < end && isSpace(json[index])) {
             index++;
         }
         return index;
@@ -58,16 +67,28 @@ public final class ObjectFields {
     }
 
     private int endOfString(int from) {
-        int index = from;
-        while (index < json.length && json[index] != '"') {
-            index += json[index] == '\\' ? 2 : 1;
+        int index = indexOfEither('"', '\\', from, end);
+        while (index < end && json[index] != '"') {
+            index = indexOfEither('"', '\\', index + 2, end);
         }
-        return Math.min(index, json.length);
+        return index;
+    }
+
+    /** Compares eight bytes at a time, as {@link PlainRows} does. Returns {@code to} if neither character precedes it. */
+    private int indexOfEither(char one, char other, int from, int to) {
+        for (int index = from; index < to; index += Long.BYTES) {
+            long word = PlainRows.wordAt(json, index);
+            long found = HIGH_BITS & ~word & (((word ^ one * ONES) - ONES) | ((word ^ other * ONES) - ONES));
+            if (found != 0) {
+                return Math.min(to, index + Long.numberOfTrailingZeros(found) / Byte.SIZE);
+            }
+        }
+        return to;
     }
 
     private int endOfValue(int from) {
         int depth = 0;
-        for (int index = from; index < json.length; index++) {
+        for (int index = from; index < end; index++) {
             byte character = json[index];
             if (depth == 0 && (character == ',' || character == '}' || isSpace(character))) {
                 return index;
@@ -79,7 +100,7 @@ public final class ObjectFields {
                 default -> {}
             }
         }
-        return json.length;
+        return end;
     }
 
     public int nameFrom() {
@@ -96,6 +117,11 @@ public final class ObjectFields {
 
     public int valueTo() {
         return valueTo;
+    }
+
+    /** Returns true if the value may be a fraction, or may have another spelling. */
+    public boolean hasDotOrEscape() {
+        return indexOfEither('.', '\\', valueFrom, valueTo) < valueTo;
     }
 
     /** Returns true for null and for the empty string, which CSV cannot tell apart. */

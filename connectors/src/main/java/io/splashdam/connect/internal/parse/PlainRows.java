@@ -20,8 +20,8 @@ public final class PlainRows {
     public static final int NOT_PLAIN = -1;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final long ONES = 0x0101010101010101L;
-    private static final long HIGH_BITS = 0x8080808080808080L;
+    static final long ONES = 0x0101010101010101L;
+    static final long HIGH_BITS = 0x8080808080808080L;
     private static final String NULL = "null";
     private static final long NULL_WORD = wordAt(NULL.getBytes(UTF_8), 0);
 
@@ -176,7 +176,7 @@ public final class PlainRows {
     }
 
     /** Returns the next eight bytes, with zeros for those after the end. */
-    private static long wordAt(byte[] bytes, int at) {
+    static long wordAt(byte[] bytes, int at) {
         int missing = at + Long.BYTES - bytes.length;
         if (missing <= 0) {
             return (long) LONG.get(bytes, at);

@@ -12,11 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HexFormat;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Keeps one {@link DigestTable} between two runs, so that a run need not read a whole topic again. The table is only a cache: it is
+ * Keeps one {@link SlotTable} between two runs, so that a run need not read a whole topic again. The table is only a cache: it is
  * missing after a kill, on another machine, and after any failure of its files. Immutable.
  *
  * <p>The name of the file is a digest of a label, which says what the table has been derived from. A table that is in use has
@@ -29,23 +28,24 @@ public record IndexDirectory(Path path) {
         return Files.exists(fileOf(label));
     }
 
-    /** Returns the table that has been kept with a label, or null. The caller owns it until it calls {@link #keep}. */
-    public @Nullable DigestTable take(String label, int columns) {
+    /** Gives an empty table the content that has been kept with a label, until {@link #keep}. Returns false if there is none. */
+    public boolean take(String label, SlotTable empty) {
         Path kept = fileOf(label);
         if (!Files.exists(kept)) {
-            return null;
+            return false;
         }
         try {
             Path taken = TableMemory.newFileIn(path);
-            return DigestTable.open(Files.move(kept, taken, StandardCopyOption.ATOMIC_MOVE), columns);
+            empty.open(Files.move(kept, taken, StandardCopyOption.ATOMIC_MOVE));
+            return true;
         } catch (IOException e) {
             log.debug("The index {} is built again", kept, e);
-            return null;
+            return false;
         }
     }
 
-    /** Deletes all earlier tables, and returns an empty one. */
-    public DigestTable create(int columns) {
+    /** Deletes all earlier tables, and lets an empty table take their place. */
+    public void create(SlotTable empty) {
         try {
             PrivateDirectory.create(Objects.requireNonNull(path.getParent()));
             try (DirectoryStream<Path> files = Files.newDirectoryStream(PrivateDirectory.create(path))) {
@@ -53,15 +53,14 @@ public record IndexDirectory(Path path) {
                     Files.deleteIfExists(file);
                 }
             }
-            return new DigestTable(columns, path);
+            empty.placeIn(path);
         } catch (IOException e) {
             log.debug("The directory {} cannot have an index", path, e);
-            return new DigestTable(columns);
         }
     }
 
     /** Closes a table of this directory, and keeps it for a later {@link #take}. */
-    public void keep(String label, DigestTable table) {
+    public void keep(String label, SlotTable table) {
         try {
             table.saveAs(fileOf(label));
         } catch (IOException | UncheckedIOException e) {

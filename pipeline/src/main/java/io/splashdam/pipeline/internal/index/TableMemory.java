@@ -19,7 +19,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the numbers of a {@link DigestTable}, on the heap or in a mapped file. Used by one thread at a time. */
+/** Holds the numbers of a {@link SlotTable}, on the heap or in a mapped file. Used by one thread at a time. */
 final class TableMemory {
     /** The first write to each page of a mapped file is slow. A thread can have several tables, so each gets a small share. */
     static final long MAX_HEAP_BYTES = Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 16);

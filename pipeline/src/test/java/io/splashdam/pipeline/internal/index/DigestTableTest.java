@@ -47,16 +47,17 @@ class DigestTableTest {
     void aKeptTableIsTakenOnceAndOnlyWithItsLabel(boolean isMapped, @TempDir Path directory) {
         int size = 100_000;
         var index = new IndexDirectory(directory.resolve("state/index"));
-        DigestTable table = index.create(1);
+        var table = new DigestTable(1);
+        index.create(table);
         table.reserve(isMapped ? BEYOND_THE_HEAP : 0);
         for (int id = 0; id < size; id++) {
             table.set(table.add(Digest.of(id, 0)), 0, id);
         }
         index.keep("first", table);
-        assertThat(index.take("second", 1)).isNull();
-
-        try (DigestTable taken = index.take("first", 1)) {
-            assertThat(index.take("first", 1)).isNull();
+        try (var taken = new DigestTable(1)) {
+            assertThat(index.take("second", taken)).isFalse();
+            assertThat(index.take("first", taken)).isTrue();
+            assertThat(index.take("first", new DigestTable(1))).isFalse();
             assertThat(taken.size()).isEqualTo(size);
             assertThat(taken.get(taken.find(Digest.of(size - 1, 0)), 0)).isEqualTo(size - 1);
         }

@@ -1,7 +1,7 @@
 package io.splashdam.connect.internal.file.data;
 
-import io.splashdam.pipeline.internal.index.DigestTable;
 import io.splashdam.pipeline.internal.index.IndexedHistory;
+import io.splashdam.pipeline.internal.index.SlotTable;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps an index of a feed between two runs. It is used again only with the offsets and the topic that it was derived from. */
@@ -10,16 +10,16 @@ final class KeptIndex {
     private static final long MIN_OUTGROWN_SIZE = 1 << 20;
 
     private final String kind;
-    private final int columns;
+
     private final DataFileOptions files;
     private final EventOffsets offsets;
     private final @Nullable IndexedHistory store;
     private final String beginning;
 
     /** @param kind names the format of the index */
-    KeptIndex(String kind, int columns, DataFileOptions files, EventOffsets offsets) {
+    KeptIndex(String kind, DataFileOptions files, EventOffsets offsets) {
         this.kind = kind;
-        this.columns = columns;
+
         this.files = files;
         this.offsets = offsets;
         this.store = files.context().history() instanceof IndexedHistory indexed
@@ -44,15 +44,16 @@ final class KeptIndex {
         return store != null && store.directory().has(label());
     }
 
-    /** Returns the kept table, or null. */
-    @Nullable
-    DigestTable take() {
-        return store == null ? null : store.directory().take(label(), columns);
+    /** Gives an empty table the kept content. Returns false if there is none. */
+    boolean take(SlotTable empty) {
+        return store != null && store.directory().take(label(), empty);
     }
 
-    /** Deletes the kept tables of all kinds, and returns an empty one. */
-    DigestTable create() {
-        return store == null ? new DigestTable(columns) : store.directory().create(columns);
+    /** Deletes the kept tables of all kinds, and lets an empty table take their place. */
+    void create(SlotTable empty) {
+        if (store != null) {
+            store.directory().create(empty);
+        }
     }
 
     /** Returns true if a table should be built again, because it may mostly consist of records that have expired. */
@@ -63,7 +64,7 @@ final class KeptIndex {
     }
 
     /** Keeps a table for the present offsets. It is used again only if these have been committed. */
-    void keep(DigestTable table) {
+    void keep(SlotTable table) {
         if (store != null && !offsets.feed().version().isEmpty()) {
             store.directory().keep(label(), table);
         }

@@ -44,7 +44,7 @@ final class KnownEvents implements AutoCloseable {
     private final Digester digester = new Digester();
     private final Set<Long> accepted;
     private final KeptIndex index;
-    private final DigestTable table;
+    private final DigestTable table = new DigestTable(COLUMNS);
     private final long builtSize;
 
     /** The number of entries that say how many records of a reading are missing. */
@@ -63,19 +63,21 @@ final class KnownEvents implements AutoCloseable {
         this.line = files.lineDigests();
         this.accepted = offsets.feed().acceptedLines();
         this.index = keptIndex(files, offsets);
-        DigestTable kept = index.take();
-        this.table = kept != null ? kept : isOfSource ? index.create() : new DigestTable(COLUMNS);
-        if (kept != null) {
+        boolean wasKept = index.take(table);
+        if (wasKept) {
             hasIds = table.find(HAS_NO_IDS) == DigestTable.MISSING;
         } else {
+            if (isOfSource) {
+                index.create(table);
+            }
             readTopic();
         }
-        this.mayBeKept = kept != null || isOfSource;
+        this.mayBeKept = wasKept || isOfSource;
         this.builtSize = table.size();
     }
 
     static KeptIndex keptIndex(DataFileOptions files, EventOffsets offsets) {
-        return new KeptIndex("events 1", COLUMNS, files, offsets);
+        return new KeptIndex("events 1", files, offsets);
     }
 
     private void readTopic() {

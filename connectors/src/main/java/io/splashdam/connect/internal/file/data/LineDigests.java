@@ -8,6 +8,7 @@ import io.splashdam.connect.internal.parse.ObjectFields;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.index.Digest;
 import io.splashdam.pipeline.internal.index.Digester;
+import io.splashdam.pipeline.internal.index.IdSet;
 import io.splashdam.streams.serde.FieldNames;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -58,6 +59,11 @@ public final class LineDigests {
     private long wholeHigh;
     private long wholeLow;
 
+    /** What {@link #readEntry} has found of the last part of an id, and of its other parts. */
+    private long entry;
+
+    private long otherParts;
+
     /** @param fileNameField is ignored, because a line is the same event in any file */
     public LineDigests(EventIds ids, FileFormat format, @Nullable String fileNameField) {
         this.rule = ids.rule();
@@ -99,19 +105,39 @@ public final class LineDigests {
         return rule == EventIds.Rule.WHOLE_LINE ? new Digest(wholeHigh, wholeLow) : idOfParts(record.key());
     }
 
-    /** Reads a line only as far as its id. Returns the parts of the id, which the next call replaces, or null if one is missing. */
-    byte @Nullable [][] readId(SourceRecord record) {
-        byte[] value = Objects.requireNonNullElse(record.value(), new byte[0]);
-        Arrays.fill(idParts, null);
-        int missing = hasFields && fields.open(value) ? idParts.length : 0;
-        for (int place = 0; missing > 0 && fields.next(); place++) {
+    /** Reads a line only as far as its id, which must have columns. Returns its entry for an {@link IdSet}, or {@link IdSet#NO_ID}. */
+    long readEntry(byte[] value, int from, int to, byte @Nullable [] key) {
+        entry = IdSet.NO_ID;
+        otherParts = 0;
+        int missing = idNames.size();
+        boolean needsKey = keyIndex >= 0;
+        boolean isObject = hasFields && fields.open(value, from, to);
+        for (int place = 0; isObject && missing > 0 && fields.next(); place++) {
             int role = columnAt(place, value).role();
             if (role >= 0 && !fields.isEmpty()) {
-                idParts[role] = idPart(value);
+                if (fields.hasDotOrEscape()) {
+                    byte[] part = idPart(value);
+                    addToEntry(role, part, 0, part.length);
+                } else {
+                    addToEntry(role, value, fields.valueFrom(), fields.valueTo());
+                }
+                needsKey &= role != keyIndex;
                 missing--;
             }
         }
-        return completeId(record.key()) ? idParts : null;
+        if (missing == 1 && needsKey && key != null && key.length > 0) {
+            addToEntry(keyIndex, key, 0, key.length);
+            missing--;
+        }
+        return missing == 0 && entry != IdSet.NO_ID ? IdSet.withParts(entry, otherParts) : IdSet.NO_ID;
+    }
+
+    private void addToEntry(int role, byte[] bytes, int from, int to) {
+        if (role < idNames.size() - 1) {
+            otherParts += IdSet.hash((long) (role + 1) << Integer.SIZE, bytes, from, to);
+        } else if (from < to) {
+            entry = IdSet.entryOf(bytes, from, to);
+        }
     }
 
     /** Returns the hash of the line that was read last. */
@@ -155,12 +181,9 @@ public final class LineDigests {
 
     /** An id has one form, whether JSON escapes its characters or pandas writes 17 as 17.0. */
     private byte[] idPart(byte[] object) {
-        for (int i = fields.valueFrom(); i < fields.valueTo(); i++) {
-            if (object[i] == '.' || object[i] == '\\') {
-                return Keys.ofUnquoted(fields.value()).getBytes(UTF_8);
-            }
-        }
-        return Arrays.copyOfRange(object, fields.valueFrom(), fields.valueTo());
+        return fields.hasDotOrEscape()
+                ? Keys.ofUnquoted(fields.value()).getBytes(UTF_8)
+                : Arrays.copyOfRange(object, fields.valueFrom(), fields.valueTo());
     }
 
     /** Sums do not depend on the order of the columns. */

@@ -216,7 +216,7 @@ final class NewLines implements AutoCloseable {
             boolean isAdded =
                     newIds == run.count() && target instanceof RunOutput runs && runs.offerAll(sourcePartition, run);
             if (!isAdded && seen != null) {
-                seen.remove(run, newIds);
+                seen.remove(newIds);
             }
             reading.onDelivered(isAdded ? run.count() : 0);
             return isAdded;
