@@ -12,6 +12,7 @@ import io.splashdam.pipeline.connector.InputReview;
 import io.splashdam.pipeline.connector.RereadableSourceConnector;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.row.JsonRow;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -29,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * waits for such transactions in PostgreSQL, and for those with smaller ids in MySQL. SQLite has only one writer. In all other
  * cases, the source requires {@link #withDelay}.
  *
- * <p>If the pipeline reads the topic only as a table, the source compares all rows like {@link JdbcTableSource}, so that changes
- * and deletions arrive too. {@link #onlyNewRows} turns this off.
+ * <p>If only tables, and sinks that upsert by the incrementing column, read the topic, the source compares all rows like
+ * {@link JdbcTableSource}, so that changes and deletions arrive too. If the topic has such a reader beside another one, the source
+ * stops. {@link #onlyNewRows} turns both off.
  *
  * <p>Autovacuum, {@code pg_dump} and other sources do not delay the source. In MySQL, it waits for two to four seconds
  * at a gap in the ids. Where the source would wait anyway, the delay is added to the wait. With a delay and without a
@@ -120,7 +122,7 @@ public record JdbcSource(
     }
 
     /**
-     * Returns a copy of this source that reads only the rows after its position, even if its topic is read as a table. This
+     * Returns a copy of this source that reads only the rows after its position, even if a reader of its topic keeps rows. This
      * declares that rows are never deleted, and never change without a new timestamp.
      */
     public JdbcSource onlyNewRows() {
@@ -130,11 +132,12 @@ public record JdbcSource(
     @Override
     public Source open(Context context) throws IOException {
         Map<String, String> committed = context.offsets();
+        expectClearReaders(context);
         if (compares(context)) {
             return ComparedRows.open(comparison(), context);
         }
-        // The source then repeats its rows, which only a table tolerates.
-        if (context.isTable() && committed.containsKey(ComparedRows.KEY)) {
+        // The source then repeats its rows, which only readers of rows tolerate.
+        if (hasOnlyRowReaders(context) && committed.containsKey(ComparedRows.KEY)) {
             return ComparedRows.end(options(), context);
         }
         for (String partition : committed.keySet()) {
@@ -147,7 +150,41 @@ public record JdbcSource(
 
     /** A comparison continues when the topic gets another reader, because its table still needs the deletions. */
     private boolean compares(Context context) {
-        return !readsOnlyNewRows && (context.isTable() || context.offsets().containsKey(ComparedRows.KEY));
+        return !readsOnlyNewRows
+                && (hasOnlyRowReaders(context) || context.offsets().containsKey(ComparedRows.KEY));
+    }
+
+    private boolean hasOnlyRowReaders(Context context) {
+        List<List<String>> keys = context.readers().rowKeys();
+        return context.isTable()
+                || (!context.readers().hasOthers()
+                        && !keys.isEmpty()
+                        && keys.stream().allMatch(this::isKeyOfRow));
+    }
+
+    /** For a sink that upserts by other fields, such as the latest price of each product, the rows of the table are events. */
+    private boolean isKeyOfRow(List<String> fields) {
+        return fields.isEmpty() || (fields.size() == 1 && new JsonRow(fields).index(incrementing) >= 0);
+    }
+
+    /** Asks if deletions would reach only some readers, or could remove the rows of an archive that a sink has filled. */
+    private void expectClearReaders(Context context) throws IOException {
+        if (readsOnlyNewRows || context.isTable() || context.offsets().containsKey(ComparedRows.KEY)) {
+            return;
+        }
+        String keep = ". To keep them, set only.new.rows=true" + PipelineRemedies.inJava("JdbcSource.onlyNewRows");
+        if (!hasOnlyRowReaders(context)) {
+            if (context.readers().rowKeys().stream().anyMatch(this::isKeyOfRow)) {
+                throw new IOException(
+                        "the deleted rows of " + table + " would stay in a table or a sink that upserts, because"
+                                + " another reader of the topic takes the rows for events" + keep
+                                + ". To remove them, give each kind of reader a source and a topic of its own");
+            }
+        } else if (context.offsets().containsKey(table)) {
+            throw new IOException("a sink that upserts may have rows that " + table + " no longer has" + keep
+                    + ". To remove them, and to follow deletions from now on, use "
+                    + PipelineRemedies.recalculate(List.of(context.name()), List.of("source." + context.name())));
+        }
     }
 
     /** Reports an edit if rows could be missed at the position. Reports nothing if the database is not available. */
@@ -204,7 +241,7 @@ public record JdbcSource(
     }
 
     private JdbcTableOptions comparison() {
-        String remedy = "to read it as a table, use Debezium, or declare with only.new.rows=true"
+        String remedy = "to get its changes and deletions, use Debezium, or declare with only.new.rows=true"
                 + PipelineRemedies.inJava("JdbcSource.onlyNewRows")
                 + " that rows are never deleted, and never change without a new timestamp";
         return new JdbcTableOptions(

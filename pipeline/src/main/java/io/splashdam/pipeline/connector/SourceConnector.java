@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.connector;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -55,6 +56,23 @@ public interface SourceConnector extends Connector {
     }
 
     /**
+     * Describes the readers of a topic, for a source that can pass on either new events or all changes of rows.
+     *
+     * @param rowKeys has an element for each table without event times, and for each sink that upserts: the fields that name its row, or an
+     *     empty list if the key of the record names it
+     * @param hasOthers true if there are further readers, or the readers are unknown
+     */
+    record Readers(List<List<String>> rowKeys, boolean hasOthers) {
+        /** Describes a topic outside of a pipeline. */
+        public static final Readers UNKNOWN = new Readers(List.of(), true);
+
+        /** Copies the list. */
+        public Readers {
+            rowKeys = List.copyOf(rowKeys);
+        }
+    }
+
+    /**
      * Holds the parameters for opening a source. Most sources need only the offsets.
      *
      * @param name the name of the source in its pipeline, for messages
@@ -64,6 +82,7 @@ public interface SourceConnector extends Connector {
      * @param isTable true if the pipeline reads the topic only as a table without event times. The source may then pass on an edit
      *     of its input as new, changed and deleted rows
      * @param repeats what the readers of the topic do with a repeated record
+     * @param readers which of the readers keep rows
      * @param history reads the topic to which the source writes
      * @param wakeUp makes the next poll happen before {@code poll.interval.ms} has passed. Any thread may run it when there is new input
      */
@@ -73,8 +92,21 @@ public interface SourceConnector extends Connector {
             boolean isOnce,
             boolean isTable,
             Repeats repeats,
+            Readers readers,
             SourceHistory history,
             Runnable wakeUp) {
+        /** Creates the parameters for a topic with {@linkplain Readers#UNKNOWN unknown readers}. */
+        public Context(
+                String name,
+                Map<String, String> offsets,
+                boolean isOnce,
+                boolean isTable,
+                Repeats repeats,
+                SourceHistory history,
+                Runnable wakeUp) {
+            this(name, offsets, isOnce, isTable, repeats, Readers.UNKNOWN, history, wakeUp);
+        }
+
         /** Returns the parameters for reading an input once and outside a pipeline, as in a test. */
         public static Context once(String name, Map<String, String> offsets) {
             return new Context(name, offsets, true, false, Repeats.COUNT, (fromMs, receiver) -> {}, () -> {});

@@ -4,6 +4,7 @@ import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.connector.KeyedSinkConnector;
 import io.splashdam.pipeline.connector.SinkConnector;
+import io.splashdam.pipeline.connector.SourceConnector.Readers;
 import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceConnector.Trait;
 import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -195,21 +197,20 @@ public final class PartGraph {
     public boolean isOnlyTable(String topic) {
         List<Part> readers = readersOf(topic);
         return !readers.isEmpty()
-                && readers.stream()
-                        .allMatch(part -> part instanceof PipelineApplication application
-                                && application.outline().readsOnlyRows(topic))
+                && readers.stream().allMatch(part -> readsOnlyRows(part, topic))
                 && applications().stream().noneMatch(each -> each.matches(topic));
     }
 
     /** Returns what the readers of a topic do with a repeated record. This can ask the targets of sinks. */
     public Repeats repeatsIn(String topic) {
         List<Part> readers = readersOf(topic);
-        var paths = new RecordPaths(
-                applications().stream().map(PipelineApplication::outline).toList());
+        RecordPaths paths = paths();
         boolean isHarmless = !readers.isEmpty()
                 && applications().stream().noneMatch(each -> each.matches(topic))
                 && paths.ignoresRepeats(topic)
-                && readers.stream().allMatch(part -> part.isApplication() || upserts(part));
+                && readers.stream()
+                        .allMatch(
+                                part -> part.isApplication() || upsertKey(part).isPresent());
         if (!isHarmless) {
             return Repeats.COUNT;
         }
@@ -218,13 +219,27 @@ public final class PartGraph {
         return keepsLast ? Repeats.REPLACE : Repeats.ARE_RECOGNIZED;
     }
 
-    private static boolean upserts(Part part) {
+    /** Returns which readers of a topic keep rows. This can ask the targets of sinks. */
+    public Readers rowReadersOf(String topic) {
+        List<Part> readers = readersOf(topic);
+        List<List<String>> keys = readers.stream()
+                .flatMap(part -> readsOnlyRows(part, topic) ? Stream.of(List.<String>of()) : upsertKey(part).stream())
+                .toList();
+        return new Readers(
+                keys, keys.size() < readers.size() || applications().stream().anyMatch(each -> each.matches(topic)));
+    }
+
+    private static boolean readsOnlyRows(Part part, String topic) {
+        return part instanceof PipelineApplication application
+                && application.outline().readsOnlyRows(topic);
+    }
+
+    private static Optional<List<String>> upsertKey(Part part) {
         try {
-            return part.sink() instanceof KeyedSinkConnector sink
-                    && sink.keyFields().isPresent();
+            return part.sink() instanceof KeyedSinkConnector sink ? sink.keyFields() : Optional.empty();
         } catch (IOException e) {
             // The sink reports this when it is opened. Until then, a source asks instead of repeating a record.
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.internal.migration;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.connector.SourceConnector;
+import io.splashdam.pipeline.connector.SourceConnector.Readers;
 import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.migration.SourceMigration.Migrated;
@@ -109,7 +110,8 @@ final class FormerSources {
             return Optional.empty();
         }
         String topic = connector.topic();
-        SourceConnector.Context former = new SourceTopic(request.graph().isOnlyTable(topic), Repeats.COUNT, null)
+        SourceConnector.Context former = new SourceTopic(
+                        request.graph().isOnlyTable(topic), Repeats.COUNT, Readers.UNKNOWN, null)
                 .context(
                         connector.name(),
                         offsets,

@@ -1,6 +1,7 @@
 package io.splashdam.pipeline.internal.task;
 
 import io.splashdam.pipeline.connector.SourceConnector.Context;
+import io.splashdam.pipeline.connector.SourceConnector.Readers;
 import io.splashdam.pipeline.connector.SourceConnector.Repeats;
 import io.splashdam.pipeline.connector.SourceHistory;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -23,9 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param index null if this machine has no place for an index of the topic
  */
 public record SourceTopic(
-        boolean isTable, Repeats repeats, @Nullable IndexDirectory index) {
+        boolean isTable,
+        Repeats repeats,
+        Readers readers,
+        @Nullable IndexDirectory index) {
     /** Describes a topic whose readers are unknown. */
-    public static final SourceTopic UNKNOWN = new SourceTopic(false, Repeats.COUNT, null);
+    public static final SourceTopic UNKNOWN = new SourceTopic(false, Repeats.COUNT, Readers.UNKNOWN, null);
 
     /** Describes the topic of a source of a pipeline. This can ask the targets of the sinks that read the topic. */
     public static SourceTopic of(ConnectorDefinition source, PipelineDefinition pipeline, LogClient logClient) {
@@ -36,14 +40,15 @@ public record SourceTopic(
         IndexDirectory index =
                 state == null ? null : new IndexDirectory(state.resolve(pipeline.id() + "@" + source.name()));
         PartGraph graph = pipeline.graph();
-        return new SourceTopic(graph.isOnlyTable(source.topic()), graph.repeatsIn(source.topic()), index);
+        Readers readers = graph.rowReadersOf(source.topic());
+        return new SourceTopic(graph.isOnlyTable(source.topic()), graph.repeatsIn(source.topic()), readers, index);
     }
 
     /** Returns the parameters for opening a source. */
     public Context context(
             String source, Map<String, String> offsets, boolean isOnce, TopicHistory topic, Runnable wakeUp) {
         SourceHistory history = index == null ? topic : new Indexed(topic, index);
-        return new Context(source, offsets, isOnce, isTable, repeats, history, wakeUp);
+        return new Context(source, offsets, isOnce, isTable, repeats, readers, history, wakeUp);
     }
 
     private record Indexed(TopicHistory topic, IndexDirectory directory) implements IndexedHistory {
