@@ -3,6 +3,7 @@ package io.splashdam.connect.recalculate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.splashdam.broker.process.Soak;
 import io.splashdam.connect.file.DataFiles;
@@ -15,6 +16,7 @@ import io.splashdam.connect.recalculate.ShopFiles.Line;
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineSummary;
 import io.splashdam.pipeline.RecalculateOptions;
 import io.splashdam.pipeline.RunOptions;
@@ -631,7 +633,10 @@ class HistoryIT extends ShopFixture {
         run(through.apply("orders"));
         roll(3);
 
-        assertThat(failure(through.apply("sales"))).hasMessageContaining("topic.orders: nothing reads it any longer");
+        assertThat(failure(through.apply("sales"))).hasMessageContaining("give it the topic orders again");
+        assertThat(assertThrows(
+                        PipelineException.class, () -> recalculate(through.apply("sales"), new RecalculateOptions())))
+                .hasMessageContaining("topic.orders: nothing reads it any longer");
         assertThat(input.rows("copies", "id")).hasSize(6);
     }
 

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses a source that would write its input to a topic a second time, because it has done so under another id of its pipeline.
- * It changes nothing.
+ * Refuses a source that would write its input to a topic a second time, because it has done so under another id of its pipeline,
+ * or {@linkplain RenamedSources#refusal under another name}. It changes nothing.
  */
 record RenamedPipeline(Review review, StoredPipeline pipeline) {
     private static final Logger log = LoggerFactory.getLogger(RenamedPipeline.class);
@@ -30,12 +30,16 @@ record RenamedPipeline(Review review, StoredPipeline pipeline) {
                                 !other.pipelineId().equals(review.graph().id()))
                         .filter(other -> hasRead(other, source))
                         .map(other -> refusal(source, other.pipelineId())))
-                .findFirst();
+                .findFirst()
+                .or(() -> RenamedSources.refusal(review, pipeline.logClient()));
     }
 
-    /** Throws the {@link #refusal}, if there is one. */
-    void expectNone() {
-        Optional<PipelineException> refusal = refusal();
+    /** Returns the {@link #refusal}, or else one that a recalculation answers. */
+    Optional<PipelineException> refusalOfStart() {
+        return refusal().or(() -> RenamedSources.refusalOfNewTopic(review, pipeline.logClient()));
+    }
+
+    static void expectNone(Optional<PipelineException> refusal) {
         if (refusal.isPresent()) {
             throw refusal.get();
         }

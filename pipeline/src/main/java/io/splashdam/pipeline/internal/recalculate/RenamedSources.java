@@ -1,10 +1,16 @@
 package io.splashdam.pipeline.internal.recalculate;
 
+import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.provenance.Provenance;
+import io.splashdam.pipeline.internal.remedy.PipelineRemedies;
+import io.splashdam.pipeline.internal.task.Receiver;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
+import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.remedy.Remedy;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lets a source that has been renamed continue where it was, so that its topic gets no record twice. It can be repeated. */
 final class RenamedSources {
@@ -23,6 +29,70 @@ final class RenamedSources {
             }
         }
         return false;
+    }
+
+    /**
+     * Refuses a new source for the topic of a removed one whose place it cannot take. It may be that source with another name and other
+     * settings, or may read other input. {@code accept} stores the entry of the new source, which answers the question.
+     */
+    static Optional<PipelineException> refusal(Review review, LogClient log) {
+        return newSources(review)
+                .flatMap(source -> review.removed(Part.Kind.SOURCE).stream()
+                        .flatMap(former -> source.outputs().stream()
+                                .filter(topic -> former.entry().writes().contains(topic) && log.hasRecords(topic))
+                                .map(topic -> refusal(source, former, topic))))
+                .findFirst();
+    }
+
+    /**
+     * Refuses a start in which a new source with a new topic takes the place of a removed one, because its readers would get all events
+     * again. In a program, a source usually has the name of its topic.
+     */
+    static Optional<PipelineException> refusalOfNewTopic(Review review, LogClient log) {
+        return newSources(review)
+                .filter(source -> !source.outputs().stream().allMatch(review.graph()::isOnlyTable))
+                .flatMap(source -> review.removed(Part.Kind.SOURCE).stream()
+                        .flatMap(former -> former.entry().writes().stream()
+                                .filter(topic -> review.graph().writersOf(topic).isEmpty() && log.hasRecords(topic))
+                                .filter(topic -> former.entry().fingerprint().equals(review.fingerprint(source))
+                                        || hasReaderOf(topic, source, review, log))
+                                .map(topic -> new PipelineException(
+                                        PipelineException.Reason.CONFLICT,
+                                        source + " would start from its beginning, in the place of source."
+                                                + former.id()
+                                                + ".\nIf it reads the same input, give it the topic " + topic
+                                                + " again, or use "
+                                                + Remedy.RECALCULATE + ". If it reads other input, use "
+                                                + PipelineRemedies.ACCEPT))))
+                .findFirst();
+    }
+
+    private static Stream<Part> newSources(Review review) {
+        return review.graph().parts(Part::isSource).stream()
+                .filter(source -> review.isNew(source) && !(source.source() instanceof Receiver.Factory))
+                .filter(source -> source.source() == null
+                        || (!review.hasProgress(source)
+                                && predecessor(source, review).isEmpty()));
+    }
+
+    /** Returns true if a reader of a source has read another topic until now. */
+    private static boolean hasReaderOf(String topic, Part source, Review review, LogClient log) {
+        return source.outputs().stream()
+                .flatMap(own -> review.graph().readersOf(own).stream())
+                .filter(reader -> !reader.inputs().contains(topic))
+                .flatMap(reader ->
+                        log.latestCommittedOffsets(reader.group(review.graph().id())).keySet().stream())
+                .anyMatch(partition -> partition.topic().equals(topic));
+    }
+
+    private static PipelineException refusal(Part source, RemovedPart former, String topic) {
+        return new PipelineException(
+                PipelineException.Reason.CONFLICT,
+                source + " would start from its beginning, but topic " + topic + " has the records of source."
+                        + former.id()
+                        + ".\nIf it reads the same input, give it the name " + former.id() + " again"
+                        + (source.source() == null ? "" : ", and rename it after a run with its new settings")
+                        + ". If it reads other input, use " + PipelineRemedies.ACCEPT);
     }
 
     /** A mirror replaces the records of another mirror. Other sources must also have the same settings. */

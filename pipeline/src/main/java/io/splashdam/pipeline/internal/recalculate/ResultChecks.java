@@ -94,7 +94,7 @@ public final class ResultChecks {
         TakeOver takeOver = reviewing(instance, reviewer -> new TakeOver(instance, choices.takenOver()));
         Set<String> all = choices.allowed();
         Recalculation result = reviewing(instance, reviewer -> {
-            new RenamedPipeline(reviewer.review(), reviewer.pipeline()).expectNone();
+            RenamedPipeline.expectNone(new RenamedPipeline(reviewer.review(), reviewer.pipeline()).refusal());
             adopt(reviewer);
             Resending resending = Resending.of(choices.resent(), reviewer.review(), reviewer.pipeline());
             // Nothing is lost for a recipient that gets all results again.
@@ -125,8 +125,7 @@ public final class ResultChecks {
                 // The start has asked only about the copy. The next run still follows its input and its code.
                 return ofCopy;
             }
-            findings.add(
-                    NewSinks.position(reviewer.review(), reviewer.pipeline().logClient()));
+            adopt(reviewer);
             List<Difference> accepted =
                     new ArrayList<>(Acceptance.execute(reviewer.review(), reviewer.pipeline(), instance));
             reviewer.forget();
@@ -144,7 +143,7 @@ public final class ResultChecks {
     public void beforeStart(PipelineInstance instance, boolean isService, boolean isSecondRun)
             throws InterruptedException {
         try (Reviewer reviewer = new Reviewer(instance, fingerprints)) {
-            new RenamedPipeline(reviewer.review(), reviewer.pipeline()).expectNone();
+            RenamedPipeline.expectNone(new RenamedPipeline(reviewer.review(), reviewer.pipeline()).refusalOfStart());
             adopt(reviewer);
             boolean recalculates = !isService && (keys.isOnChange() || isSecondRun || reviewer.hasWorkForEachRun());
             boolean hasWarned = recalculates && !recalculateOnChange(reviewer, causes(isSecondRun));

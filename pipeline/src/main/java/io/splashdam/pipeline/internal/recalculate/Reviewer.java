@@ -104,7 +104,7 @@ final class Reviewer implements AutoCloseable {
 
     /** Returns what a bounded run would do, and what a recalculation would do. Changes nothing. */
     PipelinePlan plan(Predicate<Cause> isCause, Set<String> allowed) {
-        Optional<PipelineException> ofRename = new RenamedPipeline(review(), pipeline()).refusal();
+        Optional<PipelineException> ofRename = new RenamedPipeline(review(), pipeline()).refusalOfStart();
         if (ofRename.isPresent()) {
             return new PipelinePlan(
                     List.of(), List.of(), Recalculation.NONE, false, Storage.NONE, List.of(), ofRename.get());
