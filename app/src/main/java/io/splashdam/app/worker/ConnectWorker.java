@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslClientProvider;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +39,7 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
     private final ShownPlugins shown = new ShownPlugins();
     private final CompletableFuture<CommandFailure> failure = new CompletableFuture<>();
     private volatile boolean isService;
+    private volatile Consumer<PluginWorker.Gap> gapListener = _ -> {};
     private final ClassLoader loader = jars();
     private final ExecutorService host = Executors.newSingleThreadExecutor(this::thread);
     private final PluginWorker worker =
@@ -143,6 +145,23 @@ public final class ConnectWorker implements AutoCloseable, PluginWorker.Listener
     @Override
     public void onReports(List<ConnectorReport> reports) {
         shown.update(reports);
+    }
+
+    void setGapListener(Consumer<PluginWorker.Gap> listener) {
+        gapListener = listener;
+    }
+
+    @Override
+    public void onGap(PluginWorker.Gap gap) {
+        Thread task = Thread.currentThread();
+        ClassLoader ofPlugin = task.getContextClassLoader();
+        // Our clients of Kafka would otherwise load the classes of the worker.
+        task.setContextClassLoader(ConnectWorker.class.getClassLoader());
+        try {
+            gapListener.accept(gap);
+        } finally {
+            task.setContextClassLoader(ofPlugin);
+        }
     }
 
     @Override

@@ -68,6 +68,11 @@ public final class PipelinePlugins implements PluginRunner {
     }
 
     @Override
+    public void setGapListener(Consumer<PluginWorker.Gap> listener) {
+        worker().setGapListener(listener);
+    }
+
+    @Override
     public void beginService() {
         worker().beginService();
     }

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.KafkaProcess;
+import io.splashdam.connect.file.FileSink;
+import io.splashdam.pipeline.Pipeline;
 import io.splashdam.streams.KafkaStreams;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.LogConnection;
@@ -89,6 +91,48 @@ class ExpiredTombstonesIT {
             assertOrders(1);
             assertThat(runWithMappedKeys()).contains("may keep deleted rows");
         }
+    }
+
+    @Test
+    @Tag("soak")
+    void onApacheKafkaASinkAndATableWithoutAStoreFailTheRunUntilARecalculation() throws Exception {
+        try (var kafka = startKafka()) {
+            bootstrap = kafka.bootstrap();
+            deleteDuringAStop(1, true, () -> assertThat(execute("run")).startsWith("0 "));
+
+            assertThat(execute("run"))
+                    .startsWith("1 ")
+                    .contains("sink.copy: deleted rows may have stayed", "app.plain: deleted rows may have stayed")
+                    .doesNotContain("app.stored: deleted rows");
+
+            assertThat(execute("recalculate --allow topic.customers")).startsWith("0 ");
+            assertThat(execute("run")).startsWith("0 ");
+        }
+    }
+
+    /** Returns the exit code and the output of a command of a pipeline with three readers of the customers. */
+    private String execute(String command) {
+        var printed = new ByteArrayOutputStream();
+        var out = new PrintStream(printed, true, UTF_8);
+        int code = Pipeline.builder("p")
+                .set("state.dir", temp.resolve("state"))
+                .application(
+                        "plain",
+                        builder -> builder.table("customers", Consumed.with(Serdes.String(), Serdes.String()))
+                                .toStream()
+                                .to("plain"))
+                .application(
+                        "stored",
+                        builder -> builder.table(
+                                "customers", Consumed.with(Serdes.String(), Serdes.String()), Materialized.as("rows")))
+                .sink(
+                        "copy",
+                        "customers",
+                        FileSink.into(temp.resolve("copy"))
+                                .as(FileSink.Format.TEXT)
+                                .skippingNullValues())
+                .execute(out, out, (command + " --bootstrap " + bootstrap).split(" "));
+        return code + " " + printed.toString(UTF_8);
     }
 
     private KafkaProcess startKafka() throws Exception {

@@ -1,5 +1,6 @@
 package io.splashdam.connect.topic;
 
+import io.splashdam.connect.internal.topic.RemovedTombstones;
 import io.splashdam.connect.internal.topic.TopicSourceReader;
 import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
@@ -24,7 +25,8 @@ import java.util.function.Supplier;
  *   <li>If the other topic is deleted and created again, it is copied from its beginning. Uncopied records of the old
  *       topic are lost, and records of the first two seconds can arrive twice. Kafka before 2.8 has no topic ids that
  *       show this, so give the connector a new name there.
- *   <li>If retention deletes records before they are copied, the source continues, and reports the loss.
+ *   <li>If retention deletes records before they are copied, the source continues, and reports the loss. So it does for a gap in
+ *       a compacted topic after a stop that was longer than {@code delete.retention.ms}.
  *   <li>If the other topic loses records and ends before the source's position, the source stops copying.
  * </ul>
  *
@@ -66,9 +68,11 @@ public record TopicSource(Supplier<LogConnection> cluster, String topic) impleme
         return "another cluster";
     }
 
-    /** Leaves out the offset that holds the id of the topic. */
+    /** Leaves out the offsets that hold the id of the topic and a time. */
     @Override
     public String position(String sourcePartition, String offset) {
-        return sourcePartition.equals(topic) ? "" : sourcePartition + ", offset " + offset;
+        return sourcePartition.equals(topic) || sourcePartition.equals(RemovedTombstones.KEY)
+                ? ""
+                : sourcePartition + ", offset " + offset;
     }
 }

@@ -24,6 +24,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -113,6 +116,58 @@ class HttpSourceProcessesIT {
             }
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(Hook.keys(log)).containsExactlyInAnyOrder("1", "2", "3", "4"));
+        }
+    }
+
+    @Test
+    void aDeliveryThatTwoInstancesGetAtOnceIsWrittenOnce() {
+        var one = Hook.onFreePort();
+        var two = Hook.onFreePort();
+        List<String> ids = IntStream.range(0, 10).mapToObj(String::valueOf).toList();
+        List<String> responses = new ArrayList<>();
+        try (var log = Splashdam.inMemory()) {
+            String bootstrap = log.listen(0);
+            try (var first = Shop.definition().set("http", one.port()).build(LogConnection.to(bootstrap, Map.of()));
+                    var second =
+                            Shop.definition().set("http", two.port()).build(LogConnection.to(bootstrap, Map.of()))) {
+                first.serve();
+                second.serve();
+                for (String id : ids) {
+                    var sent = one.send("{\"id\":" + id + "}", "Idempotency-Key", id);
+                    responses.add(two.post("{\"id\":" + id + "}", "Idempotency-Key", id));
+                    responses.add(sent.join());
+                }
+            }
+
+            assertThat(responses).allMatch(response -> response.startsWith("200 "));
+            assertThat(responses)
+                    .filteredOn(response -> response.contains("repeated"))
+                    .hasSameSizeAs(ids);
+            await().untilAsserted(() -> assertThat(Hook.keys(log)).containsExactlyInAnyOrderElementsOf(ids));
+        }
+    }
+
+    /** The test's own producer stands for a process that was killed during its turn. */
+    @Tag("soak")
+    @Test
+    void aDeliveryOutlastsTheOpenTransactionOfAKilledProcess() throws Exception {
+        var hook = Hook.onFreePort();
+        try (var log =
+                Splashdam.inMemory(Map.of("transaction.abort.timed.out.transaction.cleanup.interval.ms", "100"))) {
+            String bootstrap = log.listen(0);
+            Map<String, Object> settings = Map.of(
+                    "bootstrap.servers", bootstrap, "transactional.id", "killed", "transaction.timeout.ms", 12_000);
+            try (var pipeline =
+                            Shop.definition().set("http", hook.port()).build(LogConnection.to(bootstrap, Map.of()));
+                    var killed = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+                pipeline.serve();
+                killed.initTransactions();
+                killed.beginTransaction();
+                killed.send(new ProducerRecord<>("shop-splashdam-records", 0, "turn/orders", "taken"))
+                        .get();
+
+                assertThat(hook.post("{\"id\":1}", "Idempotency-Key", "1")).isEqualTo("200 {\"records\":1}");
+            }
         }
     }
 

@@ -2,20 +2,25 @@ package io.splashdam.connect.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
 import io.splashdam.pipeline.Pipeline;
 import io.splashdam.pipeline.PipelineBuilder;
+import io.splashdam.pipeline.internal.metadata.PipelineRecords;
+import io.splashdam.pipeline.internal.provenance.Provenance;
 import io.splashdam.pipeline.internal.reset.SavedStateFixture;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.KStream;
 import io.splashdam.streams.kstream.KTable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -106,6 +111,41 @@ class ChangedKeysIT extends SavedStateFixture {
         PipelineBuilder definition = withTasks(files(RELEASES, builder -> joinStreams(builder, 1)));
 
         assertThatThrownBy(() -> results(definition)).hasMessageContainingAll("topic releases", "in quotes");
+    }
+
+    @Test
+    void aServiceReportsAPartnerThatArrivesLaterInAnotherTask() throws Exception {
+        PipelineBuilder definition = withTasks(files("version,name\n1.5,second\n", builder -> joinStreams(builder, 1)));
+        try (Pipeline service = definition.build(Embedded.on(broker))) {
+            service.serve();
+            assertThat(service.awaitCaughtUp(Duration.ofMinutes(1))).isTrue();
+
+            appendRelease("1.0,first\n");
+
+            var records = new PipelineRecords(Embedded.on(broker).unwrap(LogClient.class), "p");
+            await().untilAsserted(() ->
+                    assertThat(records.read().all(Provenance.TYPE).toString()).contains("missed the key 1.0"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRowOfALaterRunJoinsOrFailsThatRun(boolean isQuoted) throws Exception {
+        PipelineBuilder definition = files("version,name\n1.5,second\n", ChangedKeysIT::joinByForeignKey);
+        assertThat(results(definition)).containsExactly("b:second");
+
+        appendRelease(isQuoted ? "\"1.0\",first\n" : "1.0,first\n");
+
+        if (isQuoted) {
+            assertThat(results(definition)).containsExactly("a:first", "b:second");
+        } else {
+            assertThatThrownBy(() -> results(definition))
+                    .hasMessageContainingAll("key 1.0", "topic releases", "in quotes");
+        }
+    }
+
+    private void appendRelease(String line) throws IOException {
+        Files.writeString(temp.resolve("releases.csv"), line, StandardOpenOption.APPEND);
     }
 
     private static KStream<String, String> joinStreams(StreamsBuilder builder, int delayMs) {

@@ -1,6 +1,7 @@
 package io.splashdam.connect.recalculate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -96,8 +97,31 @@ class NewResultsIT {
         run(alerting());
         assertThat(log.topicSettings("alerts")).containsEntry("retention.ms", "-1");
 
-        run(alerting().keepInput(Duration.ofDays(90)));
-        assertThat(log.topicSettings("alerts")).containsEntry("retention.ms", "7776000000");
+        try (Pipeline pipeline = alerting().keepInput(Duration.ofDays(90)).build(Embedded.on(splashdam))) {
+            assertThat(pipeline.plan().storage().inputs())
+                    .hasSize(2)
+                    .allMatch(input -> input.keptMs() == 7_776_000_000L);
+        }
+    }
+
+    @Test
+    void resultsOutlastTheLimitOfTheInputUntilTheyAreSent() throws Exception {
+        var alerts = new TopicPartition("alerts", 0);
+        export(2_000);
+        pager.answerWith(503);
+        try (var broker = Splashdam.open(directory.resolve("data"), Map.of("log.retention.check.interval.ms", "20"));
+                Pipeline service = alerting().keepInput(Duration.ofSeconds(1)).build(Embedded.on(broker))) {
+            LogClient onDisk = Embedded.on(broker).unwrap(LogClient.class);
+            service.serve();
+            await().until(() -> onDisk.endOffset(alerts) > 0);
+            await().until(() -> onDisk.beginningOffset(new TopicPartition("orders", 0)) > 0);
+            await().during(Duration.ofMillis(300)).until(() -> onDisk.beginningOffset(alerts) == 0);
+
+            pager.answerWith(200);
+
+            await().untilAsserted(() -> assertThat(pager.received()).containsExactly("o0"));
+            await().until(() -> onDisk.beginningOffset(alerts) > 0);
+        }
     }
 
     @Test

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.connect.file.LogFiles;
 import io.splashdam.connect.runtime.TopicRecords;
 import io.splashdam.pipeline.ConnectSettings;
 import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.ConnectorStatus;
 import io.splashdam.pipeline.internal.task.ConnectRunner;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.kafka.KafkaCluster;
 import io.splashdam.streams.engine.log.LogClient;
 import java.nio.file.Files;
@@ -19,8 +22,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.serialization.Serdes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicSourceIT {
     @TempDir
@@ -56,6 +63,53 @@ class TopicSourceIT {
             }
             assertThat(TopicRecords.values(Embedded.on(here).unwrap(LogClient.class), "orders", lines.size()))
                     .isEqualTo(lines);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3_600_000})
+    void aGapIsALossOnlyAfterAStopThatOutlastsTheTombstones(long keptMs) throws Exception {
+        var partition = new TopicPartition("rows", 0);
+        try (Splashdam there = Splashdam.open(temp.resolve("there"), Map.of("log.cleaner.backoff.ms", "20"));
+                Splashdam here = Splashdam.inMemory()) {
+            there.client()
+                    .createTopic(
+                            "rows",
+                            1,
+                            Map.of(
+                                    "cleanup.policy",
+                                    "compact",
+                                    "delete.retention.ms",
+                                    "" + keptMs,
+                                    "segment.ms",
+                                    "1",
+                                    "min.cleanable.dirty.ratio",
+                                    "0"));
+            LogClient origin = Embedded.on(there).unwrap(LogClient.class);
+            var timeMs = new AtomicLong();
+            try (var writer = TopicWriter.of(there, "rows", Serdes.String(), Serdes.String())) {
+                writer.write("ann", "Rome", timeMs.addAndGet(1_000)).get();
+                assertThat(copyRows(there, here).missed()).isZero();
+
+                writer.write("ann", null, timeMs.addAndGet(1_000)).get();
+                await().until(() -> {
+                    writer.write("bob", "Oslo", timeMs.addAndGet(1_000)).get();
+                    return origin.offsetForTime(partition, 2_001) > 2;
+                });
+            }
+
+            assertThat(copyRows(there, here).missed() > 0).isEqualTo(keptMs == 1);
+        }
+    }
+
+    private static ConnectorStatus copyRows(Splashdam there, Splashdam here) {
+        try (ConnectRunner copier = new ConnectRunner("copy", Embedded.on(here))) {
+            copier.source(
+                    "mirror",
+                    "rows",
+                    new TopicSource(() -> Embedded.on(there), "rows"),
+                    ConnectSettings.parse(Map.of("once", "true")));
+            return await().until(() -> copier.status("mirror"), status -> status.state() == ConnectorState.EXHAUSTED);
         }
     }
 

@@ -42,8 +42,10 @@ public final class HostedWorker implements PluginWorker {
         try {
             Map<String, String> settings = new HashMap<>(context.settings());
             WorkerSettingsProvider.addTo(settings);
-            SinkTakeover.addTo(settings);
-            InitialRows.addTo(settings);
+            addInterceptor("consumer", SinkTakeover.class, settings);
+            addInterceptor("consumer", SinkGaps.class, settings);
+            addInterceptor("producer", InitialRows.class, settings);
+            SinkGaps.reportTo(context.listener()::onGap);
             started.push(WorkerFile.offer(settings));
             Plugins plugins = PluginScan.load(settings);
             plugins.compareAndSwapWithDelegatingLoader();
@@ -51,6 +53,13 @@ public final class HostedWorker implements PluginWorker {
         } catch (ConfigException e) {
             throw new IllegalArgumentException("a setting of the worker: " + e.getMessage(), e);
         }
+    }
+
+    private static void addInterceptor(String client, Class<?> type, Map<String, String> settings) {
+        settings.merge(
+                client + ".interceptor.classes",
+                type.getName(),
+                (given, own) -> given.isBlank() ? own : given + "," + own);
     }
 
     private String open(PluginWorker.Context context, Plugins plugins, DistributedConfig config) throws Exception {

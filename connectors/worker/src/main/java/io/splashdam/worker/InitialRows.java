@@ -1,7 +1,6 @@
 package io.splashdam.worker;
 
 import java.util.Map;
-import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -9,13 +8,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 public final class InitialRows implements ProducerInterceptor<byte[], byte[]> {
     /** The headers by topic, while a pipeline starts. Kafka creates the interceptors by reflection. */
     static volatile Map<String, Map<String, byte[]>> marks = Map.of();
-
-    static void addTo(Map<String, String> worker) {
-        worker.merge(
-                "producer." + ProducerConfig.INTERCEPTOR_CLASSES_CONFIG,
-                InitialRows.class.getName(),
-                (given, own) -> given.isBlank() ? own : given + "," + own);
-    }
 
     @Override
     public ProducerRecord<byte[], byte[]> onSend(ProducerRecord<byte[], byte[]> record) {

@@ -13,13 +13,6 @@ import org.apache.kafka.common.TopicPartition;
  * An interceptor is the only hook that is called at this moment.
  */
 public final class SinkTakeover implements ConsumerInterceptor<byte[], byte[]> {
-    static void addTo(Map<String, String> worker) {
-        worker.merge(
-                "consumer." + ConsumerConfig.INTERCEPTOR_CLASSES_CONFIG,
-                SinkTakeover.class.getName(),
-                (given, own) -> given.isBlank() ? own : given + "," + own);
-    }
-
     @Override
     public void configure(Map<String, ?> consumer) {
         String clientId = String.valueOf(consumer.get(ConsumerConfig.CLIENT_ID_CONFIG));

@@ -49,6 +49,9 @@ public final class TopicSourceReader implements Source {
     /** The ends that the partitions had at first, until they are reached. */
     private final Map<TopicPartition, Long> backlogEnds = new HashMap<>();
 
+    private final Map<TopicPartition, Long> starts = new HashMap<>();
+    private final RemovedTombstones tombstones;
+
     private int partitions;
     private long nextCheckMs;
 
@@ -71,7 +74,9 @@ public final class TopicSourceReader implements Source {
         }
         this.source = RecordSource.ofCommitted(logClient, this::onDeleted);
         try {
-            assign(partitions, isSame ? committed : Map.of());
+            Map<String, String> valid = isSame ? committed : Map.of();
+            assign(partitions, valid);
+            this.tombstones = new RemovedTombstones(logClient, topic, valid, starts, clock.millis());
         } catch (IOException | RuntimeException e) {
             source.close();
             throw e;
@@ -85,6 +90,7 @@ public final class TopicSourceReader implements Source {
             long beginning = logClient.beginningOffset(partition);
             long start = offset == null ? beginning : startOffset(partition, parse(partition, offset), beginning);
             source.assign(partition, start);
+            starts.put(partition, start);
             long end = logClient.endOffset(partition);
             if (start < end) {
                 backlogEnds.put(partition, end);
@@ -135,6 +141,7 @@ public final class TopicSourceReader implements Source {
             long left = maxBytes;
             SourceBatch batch = source.poll(WAIT_MS);
             while (batch != null) {
+                tombstones.onBatch(batch, output);
                 RecordBatch rows = batch.records();
                 String partition = batch.partition().toString();
                 for (int row = 0; row < rows.count(); row++) {
@@ -158,6 +165,7 @@ public final class TopicSourceReader implements Source {
             }
             unreported.forEach(each -> each.accept(output));
             unreported.clear();
+            tombstones.afterPoll(clock.millis(), output);
         } catch (LogAccessFailure e) {
             throw toRetriable(e);
         }

@@ -12,11 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,20 +33,14 @@ public final class TopicExpiry implements AutoCloseable {
     private final LogClient logClient;
     private final PipelineRecords records;
     private final InstantSource clock;
-
-    /** Starts its thread with the first task. */
-    private final ScheduledExecutorService executor;
+    private final Repetitions repetitions;
 
     public TopicExpiry(PartGraph parts, LogClient logClient, InstantSource clock) {
         this.parts = parts;
         this.logClient = logClient;
         this.records = new PipelineRecords(logClient, parts.id());
         this.clock = clock;
-        this.executor = Executors.newSingleThreadScheduledExecutor(task -> {
-            Thread thread = new Thread(task, parts.id() + "-topic-expiry");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.repetitions = new Repetitions(parts.id() + "-topic-expiry", logClient);
     }
 
     /**
@@ -60,7 +50,7 @@ public final class TopicExpiry implements AutoCloseable {
      */
     public void apply(Map<String, Long> retentionsMs) {
         retentionsMs.forEach((topic, retentionMs) -> {
-            if (!executor.isShutdown()) {
+            if (!repetitions.isClosed()) {
                 tryToApply(topic, retentionMs);
             }
         });
@@ -71,8 +61,8 @@ public final class TopicExpiry implements AutoCloseable {
      *
      * @param isAllowed returns false while a part needs records before its committed offsets
      */
-    public synchronized void applyRepeatedly(Map<String, Long> retentionsMs, BooleanSupplier isAllowed) {
-        if (retentionsMs.isEmpty() || executor.isShutdown()) {
+    public void applyRepeatedly(Map<String, Long> retentionsMs, BooleanSupplier isAllowed) {
+        if (retentionsMs.isEmpty()) {
             return;
         }
         long intervalMs = retentionsMs.values().stream()
@@ -87,7 +77,7 @@ public final class TopicExpiry implements AutoCloseable {
                 warn(retentionsMs.keySet(), e);
             }
         };
-        var _ = executor.scheduleWithFixedDelay(pass, 0, intervalMs, TimeUnit.MILLISECONDS);
+        repetitions.repeat(pass, 0, intervalMs);
     }
 
     private void tryToApply(String topic, long retentionMs) {
@@ -103,9 +93,7 @@ public final class TopicExpiry implements AutoCloseable {
 
     private WriteTimes noteEnds(String topic, long retentionMs) {
         String topicId = logClient.topicId(topic);
-        List<TopicPartition> partitions = IntStream.range(0, logClient.partitionCount(topic))
-                .mapToObj(number -> new TopicPartition(topic, number))
-                .toList();
+        List<TopicPartition> partitions = logClient.partitionsOf(topic);
         Map<TopicPartition, Long> ends = logClient.logEndOffsets(Set.copyOf(partitions));
         var present = new WriteTimes.Mark(
                 clock.millis(),
@@ -135,7 +123,7 @@ public final class TopicExpiry implements AutoCloseable {
     }
 
     private void warn(Set<String> topics, RuntimeException cause) {
-        if (!executor.isShutdown()) {
+        if (!repetitions.isClosed()) {
             log.warn(
                     "Pipeline {} cannot delete the expired records of {} now: {}",
                     parts.id(),
@@ -144,9 +132,8 @@ public final class TopicExpiry implements AutoCloseable {
         }
     }
 
-    /** Does not wait, because a request can block for as long as the brokers are away. The lock keeps a later task from being rejected. */
     @Override
-    public synchronized void close() {
-        executor.shutdownNow();
+    public void close() {
+        repetitions.close();
     }
 }

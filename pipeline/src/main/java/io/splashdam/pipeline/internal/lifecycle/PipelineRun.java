@@ -274,7 +274,7 @@ public final class PipelineRun implements AutoCloseable {
         instance.open(isService);
         checks.start().record(renamed);
         instance.awaitOpen();
-        checks.start().recordFirstOffsets();
+        checks.start().watchInput(isService);
         retentionsMs = new OwnRetention(instance.definition(), instance.logClient()).retentionsMs();
         onOpen.accept(instance.addresses());
         if (isService && checks.isRecalculating()) {

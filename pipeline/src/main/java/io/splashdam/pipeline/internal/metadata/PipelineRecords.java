@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
@@ -24,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class PipelineRecords {
     private static final int PARTITION_COUNT = 2;
     private static final long CHECK_INTERVAL_NS = 20_000_000;
+    private static final long TURN_INTERVAL_NS = 1_000_000;
+
+    /** Begins the keys of the records of {@link #awaitTurn}, which nothing reads. */
+    private static final String TURN = "turn/";
 
     private final LogClient logClient;
     private final String pipelineId;
@@ -142,15 +147,45 @@ public final class PipelineRecords {
      * Returns false as soon as {@code shouldWait} does. The topic must exist.
      */
     public boolean awaitProgress(BooleanSupplier shouldWait) {
-        TopicPartition partition = new TopicPartition(topic, RecordType.PROGRESS);
-        long written = logClient.logEndOffsets(Set.of(partition)).getOrDefault(partition, 0L);
-        while (logClient.endOffset(partition) < written) {
+        long written = logClient.logEndOffsets(Set.of(progress())).getOrDefault(progress(), 0L);
+        return awaitStable(written, CHECK_INTERVAL_NS, shouldWait);
+    }
+
+    /**
+     * Begins an empty transaction with a record in the partition for progress, and waits until the transactions before that record have
+     * ended. The log thus lets the callers of all processes work one after the other, each until it commits. Returns false as soon as
+     * {@code shouldWait} does. The topic must exist.
+     */
+    public boolean awaitTurn(String source, OutputTransaction transaction, BooleanSupplier shouldWait) {
+        do {
+            long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(logClient.transactionTimeoutMs() / 4);
+            transaction
+                    .topic(topic)
+                    .append(
+                            RecordType.PROGRESS,
+                            CompactedTopic.row(TURN + source, "taken", System.currentTimeMillis()));
+            long own = transaction.sendUncommitted().getOrDefault(progress(), 0L) - 1;
+            if (awaitStable(own, TURN_INTERVAL_NS, () -> System.nanoTime() - deadlineNs < 0)) {
+                return true;
+            }
+            // This transaction would time out together with that of a killed process.
+            transaction.abort();
+        } while (awaitProgress(shouldWait));
+        return false;
+    }
+
+    private boolean awaitStable(long offset, long intervalNs, BooleanSupplier shouldWait) {
+        while (logClient.endOffset(progress()) < offset) {
             if (!shouldWait.getAsBoolean()) {
                 return false;
             }
-            LockSupport.parkNanos(this, CHECK_INTERVAL_NS);
+            LockSupport.parkNanos(this, intervalNs);
         }
         return true;
+    }
+
+    private TopicPartition progress() {
+        return new TopicPartition(topic, RecordType.PROGRESS);
     }
 
     Map<String, String> readPartition(int partition) {

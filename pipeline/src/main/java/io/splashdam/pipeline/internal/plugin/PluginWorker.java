@@ -52,7 +52,17 @@ public interface PluginWorker {
 
         /** Called when the worker as a whole has stopped working. */
         void onFailure(Throwable cause);
+
+        /** Called before a task of a sink gets the records behind a gap. */
+        void onGap(Gap gap);
     }
+
+    /**
+     * Says that the consumer of a sink has passed over some offsets. They may be those of deleted records, or only of transaction markers.
+     *
+     * @param fetched the offset before which the worker has got all records of the partition, or -1 if it has got none
+     */
+    record Gap(String group, String topic, int partition, long fetched) {}
 
     /**
      * Loads the plugins, binds the port and validates the declared connectors. Returns the URL of the REST API.

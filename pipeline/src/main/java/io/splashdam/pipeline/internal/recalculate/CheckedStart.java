@@ -2,17 +2,16 @@ package io.splashdam.pipeline.internal.recalculate;
 
 import io.splashdam.pipeline.Difference;
 import io.splashdam.pipeline.internal.graph.Part;
-import io.splashdam.pipeline.internal.graph.PluginDefinition;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.provenance.Cause;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
-import io.splashdam.streams.engine.log.LogClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,7 +37,7 @@ public final class CheckedStart {
 
     private final boolean forgetsServiceOptions;
 
-    private final List<Part> parts;
+    private final MissedInput missed;
 
     /** By the keys of the sinks. It does not change after the constructor, so any thread may read it. */
     private final Map<String, TargetReplacement> replacements = new HashMap<>();
@@ -60,13 +59,14 @@ public final class CheckedStart {
         this.instance = instance;
         this.records = instance.records();
         this.changes = review.addChangedEntries(records.read());
-        this.parts = review.graph().parts();
+
         this.warnings = warnings;
         this.mirroredTables = review.mirroredTables();
         this.forgetsServiceOptions = forgetsServiceOptions;
         this.replay = Replay.prepare(instance, review);
         this.losses = new LossRecorder(review, instance, isFreshRun.test(replay));
         review.graph().parts().stream().filter(review::isReplacing).forEach(sink -> replaceTarget(sink, review));
+        this.missed = new MissedInput(instance, review.graph().parts(), Set.copyOf(replacements.keySet()), losses);
         showDifferences(review);
     }
 
@@ -99,49 +99,9 @@ public final class CheckedStart {
         }
     }
 
-    /**
-     * Records where the unread partitions begin, and a loss if the first records of an application or a plugin have been deleted since the last
-     * call. Called when all parts are open, before any record flows.
-     */
-    public void recordFirstOffsets() {
-        LogClient logClient = instance.logClient();
-        Metadata stored = records.read();
-        for (Part part : parts) {
-            FirstOffsets earlier = stored.get(FirstOffsets.TYPE, part.key()).orElse(FirstOffsets.NONE);
-            FirstOffsets next = FirstOffsets.NONE;
-            if (part.isApplication()) {
-                next = earlier.next(part, logClient.latestCommittedOffsets(part.id()), logClient);
-                if (!next.equals(next.keeping(earlier))) {
-                    losses.recordDeleted(part);
-                }
-            } else if (part.isSink() && part instanceof PluginDefinition) {
-                var input = new PluginInput(part, records.pipelineId(), logClient);
-                if (input.hasLostRecords(earlier)) {
-                    losses.recordDeleted(part);
-                }
-                next = input.firstUnread();
-                instance.afterStop(this::recordFirstOffsetsAtStop);
-            } else if (replacements.containsKey(part.key())) {
-                // The sink compares them itself, because it begins to read much later.
-                next = earlier.next(part, Map.of(), logClient).keeping(earlier);
-            }
-            if (next.offsets().isEmpty()) {
-                stored.delete(FirstOffsets.TYPE, part.key());
-            } else {
-                stored.put(FirstOffsets.TYPE, part.key(), next);
-            }
-        }
-        stored.write();
-    }
-
-    private void recordFirstOffsetsAtStop() {
-        try {
-            if (instance.logClient().isReachable()) {
-                recordFirstOffsets();
-            }
-        } catch (RuntimeException e) {
-            log.warn("The stop cannot record how far the plugins have read: {}", e.getMessage());
-        }
+    /** Begins to look for input that the parts miss. Called when all parts are open, before any record flows. */
+    public void watchInput(boolean isService) {
+        missed.start(isService);
     }
 
     /** Returns true if a recalculation has left input whose results must not be sent again. */
@@ -166,8 +126,7 @@ public final class CheckedStart {
     /** Records the losses and the unmatched events of a run that has reached the end of its input. */
     void recordEnd() {
         losses.recordLosses();
-        // An application that has never committed counts as caught up if all its input has been deleted.
-        recordFirstOffsets();
+        missed.checkAtEnd();
         Objects.requireNonNull(unmatched).afterRun(instance.summary().steps());
     }
 }

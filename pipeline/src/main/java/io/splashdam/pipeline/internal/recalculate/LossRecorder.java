@@ -80,7 +80,12 @@ final class LossRecorder {
     }
 
     void recordDeleted(Part part) {
-        record(part, new Reason(Cause.DROPPED, DELETED, part + ": " + DELETED));
+        record(part, Cause.DROPPED, DELETED, DELETED);
+    }
+
+    /** Records a loss that fails each bounded run. A later loss with the same text replaces it. */
+    void record(Part part, Cause cause, String text, String loss) {
+        record(part, new Reason(cause, text, part + ": " + loss));
     }
 
     private Cause causeOfLate(Part part) {
@@ -108,7 +113,7 @@ final class LossRecorder {
         }
         String conflict = status.rowConflict();
         if (conflict != null) {
-            record(connector, new Reason(Cause.DROPPED_BY_FRESH_RUN, "rows can be stale", connector + ": " + conflict));
+            record(connector, Cause.DROPPED_BY_FRESH_RUN, "rows can be stale", conflict);
         }
     }
 

@@ -25,28 +25,35 @@ final class PluginInput {
     private final Map<String, String> topicIds = new HashMap<>();
     private final Map<TopicPartition, Long> beginnings = new HashMap<>();
 
-    /** Reads the offsets. Topics that keep their rows are left out. */
+    /** Reads the offsets. */
     PluginInput(Part sink, String pipelineId, LogClient logClient) {
         this.logClient = logClient;
         for (String topic : sink.inputs()) {
-            if (logClient.partitionCount(topic) > 0 && !logClient.keepsRows(topic)) {
+            if (logClient.partitionCount(topic) > 0) {
                 topicIds.put(topic, logClient.topicId(topic));
-                Chain.partitions(logClient, topic)
-                        .forEach(each -> beginnings.put(each, logClient.beginningOffset(each)));
+                logClient.partitionsOf(topic).forEach(each -> beginnings.put(each, logClient.beginningOffset(each)));
             }
         }
         // These come last, because the sink may be running in another process.
         this.committed = logClient.latestCommittedOffsets(sink.group(pipelineId));
     }
 
-    /** A sink that has passed the recorded offset may stand before the marker of its last record. */
     boolean hasLostRecords(FirstOffsets earlier) {
-        return beginnings.entrySet().stream().anyMatch(beginning -> {
-            long next = committed.getOrDefault(beginning.getKey(), -1L);
-            return earlier.get(topicId(beginning.getKey()), beginning.getKey())
-                    .filter(unread -> beginning.getValue() > (next > unread ? next + 1 : unread))
-                    .isPresent();
-        });
+        return beginnings.keySet().stream().anyMatch(partition -> hasLostRecords(partition, -1, earlier));
+    }
+
+    /**
+     * Returns true if a partition begins behind the first unread record. A topic that keeps its rows loses nothing that way.
+     *
+     * @param fetched the offset before which a running task has got all records, or -1
+     */
+    boolean hasLostRecords(TopicPartition partition, long fetched, FirstOffsets earlier) {
+        long recorded = earlier.get(topicId(partition), partition).orElse(-1L);
+        long known = Math.max(fetched, recorded);
+        long next = committed.getOrDefault(partition, -1L);
+        // A sink that has passed the known offset may stand before the marker of its last record.
+        long unread = next > known ? next + 1 : known;
+        return known >= 0 && beginnings.getOrDefault(partition, 0L) > unread && !logClient.keepsRows(partition.topic());
     }
 
     /** Returns the offset of the first unread record of each partition, or its end. */

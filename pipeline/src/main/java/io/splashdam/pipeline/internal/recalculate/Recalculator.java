@@ -10,6 +10,7 @@ import io.splashdam.pipeline.internal.provenance.Reason;
 import io.splashdam.pipeline.internal.reset.Request;
 import io.splashdam.pipeline.internal.reset.ResetOperation;
 import io.splashdam.pipeline.internal.reset.Stopped;
+import io.splashdam.pipeline.internal.runtime.AwaitedKeys;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.pipeline.internal.task.SinkProgress;
 import io.splashdam.pipeline.internal.task.SourceOffsets;
@@ -126,6 +127,7 @@ final class Recalculator {
         for (Part part : plan.parts()) {
             changes.put(Provenance.TYPE, part.key(), afterwards(plan, part).with(UNFINISHED));
             changes.delete(FirstOffsets.TYPE, part.key());
+            AwaitedKeys.forget(part, changes);
             if (part.isSink() && plan.restarts().replacesTarget(part)) {
                 changes.put(
                         TargetReplacement.TYPE, part.key(), new TargetReplacement.Due(plan.review.fingerprint(part)));

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.AuthorizationException;
 
 /** Reads and writes the log for a reset. */
@@ -40,9 +39,7 @@ public record Cluster(LogClient logClient) {
     /** Returns an offset of each partition. It is the end if no record is as recent as requested. */
     public Map<TopicPartition, Long> offsets(String topic, Start start) {
         Map<TopicPartition, Long> found = new TreeMap<>(Comparator.comparingInt(TopicPartition::partition));
-        found.putAll(logClient.logEndOffsets(IntStream.range(0, logClient.partitionCount(topic))
-                .mapToObj(number -> new TopicPartition(topic, number))
-                .collect(Collectors.toSet())));
+        found.putAll(logClient.logEndOffsets(Set.copyOf(logClient.partitionsOf(topic))));
         Instant time = start.time();
         if (time != null) {
             // The ends are read first, so that a record that arrives in between is not skipped.

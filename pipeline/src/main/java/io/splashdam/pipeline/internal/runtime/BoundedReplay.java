@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -110,9 +109,7 @@ public final class BoundedReplay {
         new StartOrder(instance, isEnding, List.of()).copyOnly(topics);
         LogClient log = instance.logClient();
         for (String topic : topics) {
-            List<TopicPartition> partitions = IntStream.range(0, log.partitionCount(topic))
-                    .mapToObj(number -> new TopicPartition(topic, number))
-                    .toList();
+            List<TopicPartition> partitions = log.partitionsOf(topic);
             Map<TopicPartition, Long> found = log.logEndOffsets(Set.copyOf(partitions));
             ends.put(
                     topic,

@@ -2,7 +2,6 @@ package io.splashdam.pipeline.internal.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.index.Digest;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Tells joins which texts a source has changed in its keys. A record with the key {@code 1} and a field {@code 1.0} shows that. A topic
@@ -43,26 +41,36 @@ final class ChangedKeyTexts implements AutoCloseable {
     }
 
     /** Returns the settings with which an application runs. */
-    StreamsConfig configOf(PipelineApplication application, PartGraph graph) {
+    StreamsConfig configOf(PipelineApplication application, PartGraph graph, AwaitedKeys awaited) {
         return application
                 .outline()
-                .configWithChangedKeys(topic -> !graph.textSourcesOf(topic).isEmpty(), this::isChanged);
+                .configWithChangedKeys(
+                        topic -> !graph.textSourcesOf(topic).isEmpty(),
+                        this::isChanged,
+                        (topic, text) -> awaited.add(application, topic, text));
     }
 
     private synchronized boolean isChanged(String topic, String text) {
-        Digest digest = digestOf(topic, text);
-        if (texts.find(digest) == DigestTable.MISSING) {
+        if (!isKnown(topic, text)) {
             readNewRecords(topic);
         }
-        long slot = texts.find(digest);
+        return isKnownAsChanged(topic, text);
+    }
+
+    /** Returns true if the records that have been read have a text, as a key or under its changed key. */
+    synchronized boolean isKnown(String topic, String text) {
+        return texts.find(digestOf(topic, text)) != DigestTable.MISSING;
+    }
+
+    synchronized boolean isKnownAsChanged(String topic, String text) {
+        long slot = texts.find(digestOf(topic, text));
         return slot != DigestTable.MISSING && texts.get(slot, AS_FIELD) != 0 && texts.get(slot, AS_KEY) == 0;
     }
 
-    private void readNewRecords(String topic) {
+    synchronized void readNewRecords(String topic) {
         List<Long> from = readEnds.getOrDefault(topic, List.of());
-        List<Long> ends = IntStream.range(0, logClient.partitionCount(topic))
-                .mapToObj(number -> logClient.endOffset(new TopicPartition(topic, number)))
-                .toList();
+        List<Long> ends =
+                logClient.partitionsOf(topic).stream().map(logClient::endOffset).toList();
         if (!ends.equals(from)) {
             new TopicScan(logClient, topic)
                     .read(

@@ -165,7 +165,8 @@ final class KeptInput {
         Map<String, String> wanted = retention.ofInput(topic, limit);
         keepWithin(before.limits(), wanted);
         changes.putAll(brokers.permitted(wanted));
-        if (brokers.isByTimestamp()
+        // The brokers would also delete the results that have not been sent.
+        if ((brokers.isByTimestamp() || retention.hasSentResults(topic))
                 && !before.limits().containsKey(RETENTION_MS)
                 && !changes.getOrDefault(RETENTION_MS, UNLIMITED).equals(UNLIMITED)) {
             changes.put(RETENTION_MS, BrokerRetention.LEFT_TO_PIPELINE);

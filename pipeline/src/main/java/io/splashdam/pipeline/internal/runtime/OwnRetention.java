@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Finds the topics whose retention a pipeline applies itself on Apache Kafka (docs/internals/design/retention.md).
+ * Finds the topics whose retention a pipeline applies itself: on Apache Kafka, and before sinks that cannot take results back (docs/internals/design/retention.md).
  * Changes nothing. Used by one thread.
  */
 public final class OwnRetention {

@@ -5,6 +5,7 @@ import io.splashdam.pipeline.ConnectorState;
 import io.splashdam.pipeline.PipelineException;
 import io.splashdam.pipeline.PipelineException.Reason;
 import io.splashdam.pipeline.PipelineSummary;
+import io.splashdam.pipeline.internal.expiry.Repetitions;
 import io.splashdam.pipeline.internal.expiry.TopicExpiry;
 import io.splashdam.pipeline.internal.graph.ConnectorDefinition;
 import io.splashdam.pipeline.internal.graph.Part;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -83,7 +85,9 @@ public final class PipelineInstance implements AutoCloseable {
     private final PausedParts paused;
 
     private final TopicExpiry expiry;
+    private final Repetitions repetitions;
     private final ChangedKeyTexts changedKeys;
+    private final AwaitedKeys awaitedKeys;
 
     private final GroupOffsets.Copies offsetCopies;
 
@@ -121,10 +125,14 @@ public final class PipelineInstance implements AutoCloseable {
         Map<String, String> clientSettings = definition.clientSettings();
         this.logClient = shared.withSettings(clientSettings);
         this.changedKeys = new ChangedKeyTexts(logClient);
+        this.awaitedKeys = new AwaitedKeys(changedKeys, records());
+        this.repetitions = new Repetitions(parts.id() + "-input-checks", logClient);
         this.apps = ManagedApplication.connect(
                 parts.applications().stream()
                         .map(each -> new KafkaStreams(
-                                each.definition(), changedKeys.configOf(each, parts), limit.applyTo(shared)))
+                                each.definition(),
+                                changedKeys.configOf(each, parts, awaitedKeys),
+                                limit.applyTo(shared)))
                         .toList(),
                 signals::onChange);
         Map<String, ?> registry = apps.size() == 1 && !clientSettings.containsKey(RegistryClient.URL)
@@ -217,6 +225,20 @@ public final class PipelineInstance implements AutoCloseable {
 
     Plugins plugins() {
         return plugins;
+    }
+
+    /** See {@link PluginRunner#setGapListener}. Must follow {@link #open}. */
+    public void setGapListener(Consumer<PluginWorker.Gap> listener) {
+        plugins.setGapListener(listener);
+    }
+
+    public AwaitedKeys awaitedKeys() {
+        return awaitedKeys;
+    }
+
+    /** Returns the place for checks that end with this instance. */
+    public Repetitions repetitions() {
+        return repetitions;
     }
 
     public TopicExpiry expiry() {
@@ -564,6 +586,7 @@ public final class PipelineInstance implements AutoCloseable {
     private void closeParts() {
         try {
             expiry.close();
+            repetitions.close();
             paused.close();
             long deadlineNs = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
             apps.forEach(app -> app.streams().close(Duration.ZERO));

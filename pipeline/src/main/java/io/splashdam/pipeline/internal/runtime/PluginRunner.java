@@ -26,6 +26,9 @@ public interface PluginRunner {
             ConnectorSites sites,
             Consumer<PipelineException> onFailure);
 
+    /** Sets what gets each {@link PluginWorker.Gap}, on the thread of the sink's task. Called before {@link #start}. */
+    void setGapListener(Consumer<PluginWorker.Gap> listener);
+
     /** Begins {@link PluginWorker#start}. */
     CompletableFuture<?> start(PluginWorker.Snapshot snapshot);
 

@@ -8,6 +8,7 @@ import io.splashdam.streams.engine.log.LogClient;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +75,11 @@ final class Plugins implements AutoCloseable {
         if (opened != null) {
             instance.await(step.apply(opened)::isDone);
         }
+    }
+
+    /** See {@link PluginRunner#setGapListener}. */
+    void setGapListener(Consumer<PluginWorker.Gap> listener) {
+        Optional.ofNullable(runner).ifPresent(opened -> opened.setGapListener(listener));
     }
 
     /** See {@link PluginRunner#beginService}. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** Says how far the applications had processed their inputs when this object was created, also before a reset. Used by one thread. */
 final class ProcessedInput {
@@ -122,8 +121,7 @@ final class ProcessedInput {
 
     static List<TopicPartition> partitions(Collection<String> topics, LogClient logClient) {
         return topics.stream()
-                .flatMap(topic -> IntStream.range(0, logClient.partitionCount(topic))
-                        .mapToObj(number -> new TopicPartition(topic, number)))
+                .flatMap(topic -> logClient.partitionsOf(topic).stream())
                 .toList();
     }
 }

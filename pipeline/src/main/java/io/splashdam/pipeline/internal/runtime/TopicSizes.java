@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Measures topics by their offsets and by the sizes that the brokers report. It reads no record. */
 public record TopicSizes(LogClient logClient) {
@@ -24,9 +23,7 @@ public record TopicSizes(LogClient logClient) {
     }
 
     private long offsets(String topic) {
-        Set<TopicPartition> partitions = IntStream.range(0, logClient.partitionCount(topic))
-                .mapToObj(number -> new TopicPartition(topic, number))
-                .collect(Collectors.toSet());
+        Set<TopicPartition> partitions = Set.copyOf(logClient.partitionsOf(topic));
         return logClient.logEndOffsets(partitions).entrySet().stream()
                 .mapToLong(end -> end.getValue() - logClient.beginningOffset(end.getKey()))
                 .sum();

@@ -2,7 +2,6 @@ package io.splashdam.pipeline.internal.task;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.pipeline.internal.metadata.Metadata;
 import io.splashdam.pipeline.internal.metadata.MovedOffsets;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -92,9 +90,7 @@ public record AdoptedRecords(
     }
 
     private AdoptedRecords moved(String topic, MovedOffsets offsets) {
-        List<Long> moved = IntStream.range(0, ends.size())
-                .mapToObj(number -> offsets.of(new TopicPartition(topic, number), ends.get(number)))
-                .toList();
+        List<Long> moved = offsets.of(topic, ends);
         return new AdoptedRecords(topicId, moved, writersByFile, writerOfLines, writerOfOthers, unclearSources);
     }
 

@@ -13,6 +13,7 @@ import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogAccessFailure;
+import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.InstantSource;
@@ -163,8 +164,27 @@ public abstract class ConnectorTask implements Runnable {
         }
     }
 
+    final void createDeadLetterTopic(LogClient logClient) {
+        String deadLetterTopic = settings.deadLetterTopic();
+        if (deadLetterTopic != null) {
+            var _ = logClient.createTopicIfAbsent(
+                    deadLetterTopic,
+                    1,
+                    LogClient.forEventTimes(settings.deadLetterTopicConfig()),
+                    settings.deadLetterTopicConfig());
+        }
+    }
+
     final ConnectorSupervisor supervisor() {
         return failures.supervisor();
+    }
+
+    /** Returns something that exists only while the connector is open. */
+    final <T> T open(@Nullable T part) {
+        if (part == null) {
+            throw new IllegalStateException("Expected " + name + " to be open, but it is not");
+        }
+        return part;
     }
 
     final boolean shouldRun() {

@@ -3,6 +3,7 @@ package io.splashdam.pipeline.internal.task;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.SourceEndpoint;
 import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceConnector;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -32,7 +33,7 @@ public interface Receiver extends SourceEndpoint {
     /** Holds the reason for which a topic does not accept a record. */
     record Refusal(boolean isTooLarge, String reason) {}
 
-    /** Gives a receiver access to its task. Any thread may call the methods, except {@link #refusal}. */
+    /** Gives a receiver access to its task. Any thread may call the methods, except {@link #refusal} and {@link #awaitTurn}. */
     interface Context {
         /** Returns the name of the source. */
         String name();
@@ -52,6 +53,12 @@ public interface Receiver extends SourceEndpoint {
 
         /** Makes the task poll its source without waiting for {@code poll.interval.ms}. */
         void pollNow();
+
+        /**
+         * Waits until the processes that have called this method earlier have committed. Those that call it later wait for the commit of
+         * this poll. It must precede the first record of a poll. Returns false at once if the log has only this process.
+         */
+        boolean awaitTurn() throws RetriableFailure;
 
         /** Opens a reader of the topic that begins at a time. The caller closes it. */
         TopicTail follow(long fromMs);

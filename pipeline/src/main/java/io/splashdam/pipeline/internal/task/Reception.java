@@ -3,6 +3,7 @@ package io.splashdam.pipeline.internal.task;
 import io.splashdam.broker.access.HttpUsers;
 import io.splashdam.broker.console.Site;
 import io.splashdam.pipeline.ConnectorState;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.SourceRecord;
 import io.splashdam.streams.engine.log.Election;
 import io.splashdam.streams.engine.log.LogClient;
@@ -85,13 +86,22 @@ final class Reception implements Receiver.Context {
     }
 
     @Override
+    public boolean awaitTurn() throws RetriableFailure {
+        if (!logClient.hasGroups()) {
+            return false;
+        }
+        task.output().awaitTurn();
+        return true;
+    }
+
+    @Override
     public TopicTail follow(long fromMs) {
         return new TopicTail(task.history(), fromMs);
     }
 
     @Override
     public Receiver.@Nullable Refusal refusal(SourceRecord record) {
-        RuntimeException refusal = task.refusal(record);
+        RuntimeException refusal = task.output().refusal(record);
         return refusal == null
                 ? null
                 : new Receiver.Refusal(

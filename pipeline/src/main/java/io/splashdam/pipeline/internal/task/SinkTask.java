@@ -139,14 +139,7 @@ public final class SinkTask extends ConnectorTask {
         if (ofTarget != null) {
             ofTarget.claim(name, connector);
         }
-        String deadLetterTopic = settings.deadLetterTopic();
-        if (deadLetterTopic != null) {
-            var _ = logClient.createTopicIfAbsent(
-                    deadLetterTopic,
-                    1,
-                    LogClient.forEventTimes(settings.deadLetterTopicConfig()),
-                    settings.deadLetterTopicConfig());
-        }
+        createDeadLetterTopic(logClient);
         OutputTransaction opened = logClient.transaction(group, "sink");
         transaction = opened;
         opened.open();
@@ -292,13 +285,6 @@ public final class SinkTask extends ConnectorTask {
         if (from != null) {
             from.source.wakeup();
         }
-    }
-
-    private <T> T open(@Nullable T part) {
-        if (part == null) {
-            throw new IllegalStateException("Expected " + name + " to be open, but it is not");
-        }
-        return part;
     }
 
     @Override

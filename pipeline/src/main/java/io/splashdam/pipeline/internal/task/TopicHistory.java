@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** Reads the topic of a source from the log. It keeps no state. */
 public record TopicHistory(LogClient logClient, String pipelineId, String topic) implements SourceHistory {
@@ -37,9 +36,7 @@ public record TopicHistory(LogClient logClient, String pipelineId, String topic)
     }
 
     List<TopicPartition> partitions() {
-        return IntStream.range(0, logClient.partitionCount(topic))
-                .mapToObj(number -> new TopicPartition(topic, number))
-                .toList();
+        return logClient.partitionsOf(topic);
     }
 
     /** Returns the id of the topic and its log start offsets. */

@@ -29,7 +29,7 @@ public final class TopicTail implements AutoCloseable {
 
     /**
      * Passes on the {@linkplain LineHeader#markOf marks} of the records since the last call. Waits for open transactions, so the source
-     * must have none.
+     * must have no uncommitted records in the topic.
      */
     public void readMarks(Consumer<String> receiver) {
         Map<TopicPartition, Long> ends = topic.logClient().logEndOffsets(Set.copyOf(topic.partitions()));

@@ -1,10 +1,10 @@
 package io.splashdam.streams.engine.changes;
 
 import io.splashdam.broker.cluster.TopicPartition;
-import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.streams.engine.log.Fills;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.log.TombstoneGaps;
 import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.topology.FillStep;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
@@ -14,11 +14,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,9 +34,6 @@ import org.slf4j.LoggerFactory;
 public record MissedTombstones(
         String applicationId, ProcessorTopology topology, LogClient logClient, IntUnaryOperator taskCount, long nowMs) {
     private static final Logger log = LoggerFactory.getLogger(MissedTombstones.class);
-
-    /** A timestamp can be ahead of the time of its writing by this much. It is the default of {@code message.timestamp.after.max.ms}. */
-    private static final long CLOCK_SKEW_MS = 3_600_000;
 
     /** Returns the steps of a start, followed by the comparisons that are due. Warns of the stores that cannot be compared. */
     public Fills addComparisons(Fills fills) {
@@ -63,8 +57,7 @@ public record MissedTombstones(
             if (LogClient.isOfSplashdam(settings)) {
                 return List.of();
             }
-            if (settings.getOrDefault("cleanup.policy", "").contains("compact")
-                    && Long.parseLong(settings.getOrDefault("min.compaction.lag.ms", "0")) < nowMs) {
+            if (TombstoneGaps.keptMs(settings, nowMs) < Long.MAX_VALUE) {
                 compacted.add(topic);
             }
         }
@@ -73,14 +66,15 @@ public record MissedTombstones(
 
     private Fills addComparisons(Fills fills, List<String> compacted) {
         Map<TopicPartition, Long> offsets = logClient.latestCommittedOffsets(applicationId);
+        var gaps = new TombstoneGaps(logClient, nowMs);
         List<Fills.Fill> comparisons = new ArrayList<>();
         Map<String, StoreDefinition> added = new LinkedHashMap<>();
         for (String topic : compacted) {
             List<Fills.Fill> ofTopic = comparisonsOf(topic);
             comparisons.addAll(ofTopic);
             if (ofTopic.isEmpty()) {
-                findOldGap(topic, offsets, 0).ifPresent(this::warn);
-            } else if (findOldGap(topic, offsets, CLOCK_SKEW_MS).isPresent()) {
+                gaps.find(topic, offsets, 0).ifPresent(this::warn);
+            } else if (gaps.find(topic, offsets, TombstoneGaps.CLOCK_SKEW_MS).isPresent()) {
                 ofTopic.stream()
                         .flatMap(Fills.Fill::keys)
                         .forEach(key -> added.put(key, StoreDefinition.UNKNOWN.with(Fills.NEXT, Fills.DUE)));
@@ -103,15 +97,18 @@ public record MissedTombstones(
         return due.isEmpty() ? fills : fills.withComparisons(StoreDefinitions.topic(applicationId), comparisons, due);
     }
 
-    /** Returns none if a row can lack a record for another reason. An interceptor may change the keys. */
-    private List<Fills.Fill> comparisonsOf(String topic) {
+    /** Returns the comparisons with a topic, or none if a row can lack a record for another reason. An interceptor may change the keys. */
+    public static List<FillStep> stepsFor(String topic, ProcessorTopology topology, LogClient logClient) {
         List<FillStep> steps = FillStep.comparisons(topology).stream()
                 .filter(step -> step.input().equals(topic))
                 .toList();
-        if (steps.isEmpty() || Profile.isKafkaStreams() || logClient.isIntercepted() || !hasAllRows(topic)) {
-            return List.of();
-        }
-        return steps.stream()
+        return steps.isEmpty() || Profile.isKafkaStreams() || logClient.isIntercepted() || !hasAllRows(topic, logClient)
+                ? List.of()
+                : steps;
+    }
+
+    private List<Fills.Fill> comparisonsOf(String topic) {
+        return stepsFor(topic, topology, logClient).stream()
                 .map(step -> new Fills.Fill(
                         step,
                         StoreDefinitions.FILL + storedName(step) + "/" + step.kind(),
@@ -125,45 +122,9 @@ public record MissedTombstones(
     }
 
     /** The log cleaner of Apache Kafka leaves the log start offset as it is. */
-    private boolean hasAllRows(String topic) {
+    private static boolean hasAllRows(String topic, LogClient logClient) {
         return logClient.keepsRows(topic)
-                && IntStream.range(0, logClient.partitionCount(topic))
-                        .allMatch(number -> logClient.beginningOffset(new TopicPartition(topic, number)) == 0);
-    }
-
-    /** Returns a partition with a gap in those unread offsets that may have been written before {@code delete.retention.ms}. */
-    private Optional<TopicPartition> findOldGap(String topic, Map<TopicPartition, Long> offsets, long skewMs) {
-        long keptMs = Long.parseLong(logClient.topicSettings(topic).getOrDefault("delete.retention.ms", "86400000"));
-        return offsets.entrySet().stream()
-                .filter(at -> at.getKey().topic().equals(topic) && at.getValue() > 0 && keptMs < nowMs)
-                .filter(at -> hasGap(at.getKey(), at.getValue(), endOfOld(at.getKey(), nowMs - keptMs + skewMs)))
-                .map(Map.Entry::getKey)
-                .findFirst();
-    }
-
-    /** Returns an offset from which all records have been written after a time. A timestamp in the future says nothing about that. */
-    private long endOfOld(TopicPartition partition, long timeMs) {
-        long recent = logClient.offsetForTime(partition, timeMs);
-        return recent < logClient.offsetForTime(partition, nowMs + CLOCK_SKEW_MS)
-                ? recent
-                : logClient.endOffset(partition);
-    }
-
-    private boolean hasGap(TopicPartition partition, long from, long end) {
-        if (from >= end) {
-            return false;
-        }
-        try (ChangelogReader reader = logClient.sample(partition.topic(), partition.partition())) {
-            var next = new AtomicLong(from);
-            while (next.get() < Math.min(end, reader.endOffset())) {
-                long reached = reader.read(
-                        next.get(), end, (timeMs, key, keyAt, keyLength, value, at, length) -> next.incrementAndGet());
-                if (reached != next.get()) {
-                    return true;
-                }
-            }
-            return false;
-        }
+                && logClient.partitionsOf(topic).stream().allMatch(each -> logClient.beginningOffset(each) == 0);
     }
 
     private void warn(TopicPartition partition) {

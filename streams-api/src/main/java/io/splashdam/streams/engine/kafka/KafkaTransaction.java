@@ -287,6 +287,18 @@ final class KafkaTransaction implements OutputTransaction, SentRecords.Sender {
     }
 
     @Override
+    public Map<TopicPartition, Long> sendUncommitted() {
+        sent.sendHeld();
+        try {
+            producer().flush();
+        } catch (KafkaException e) {
+            throw convert(e);
+        }
+        sent.handleFailures();
+        return sent.ends();
+    }
+
+    @Override
     public Map<TopicPartition, Long> commit() {
         return isEmpty() ? Map.of() : beginCommit(() -> {}).await();
     }

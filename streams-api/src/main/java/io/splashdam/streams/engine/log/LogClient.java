@@ -16,6 +16,7 @@ import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -88,6 +89,13 @@ public interface LogClient extends LogConnection {
 
     /** Returns the number of partitions of a topic, or -1 if the topic does not exist. */
     int partitionCount(String topic);
+
+    /** Returns the partitions of a topic in their order, or none if the topic does not exist. */
+    default List<TopicPartition> partitionsOf(String topic) {
+        return IntStream.range(0, partitionCount(topic))
+                .mapToObj(number -> new TopicPartition(topic, number))
+                .toList();
+    }
 
     /**
      * Asks the brokers to create a topic as they do for a producer, if {@code auto.create.topics.enable} allows it. Returns
@@ -183,6 +191,16 @@ public interface LogClient extends LogConnection {
         boolean isUnlimited = "-1".equals(settings.get("retention.ms"))
                 && settings.getOrDefault("retention.bytes", "-1").equals("-1");
         return policy.contains("compact") && (isUnlimited || !policy.contains("delete"));
+    }
+
+    /** Returns the time after which the brokers can remove the tombstones of a topic, or {@link Long#MAX_VALUE}. Ours wait for permanent groups. */
+    default long tombstoneRetentionMs(String topic, long nowMs) {
+        return TombstoneGaps.keptMs(topicSettings(topic), nowMs);
+    }
+
+    /** Returns a partition of a topic whose records behind some offsets have a gap that is old enough to be a removed tombstone. */
+    default Optional<TopicPartition> findTombstoneGap(String topic, Map<TopicPartition, Long> offsets, long nowMs) {
+        return new TombstoneGaps(this, nowMs).find(topic, offsets, 0);
     }
 
     /**
@@ -356,9 +374,7 @@ public interface LogClient extends LogConnection {
 
     /** Returns true if a topic exists and is not empty. Records of aborted transactions count too. */
     default boolean hasRecords(String topic) {
-        return IntStream.range(0, partitionCount(topic))
-                .mapToObj(number -> new TopicPartition(topic, number))
-                .anyMatch(partition -> endOffset(partition) > beginningOffset(partition));
+        return partitionsOf(topic).stream().anyMatch(partition -> endOffset(partition) > beginningOffset(partition));
     }
 
     /** Returns the log end offsets of the partitions, including records that are not committed yet. */

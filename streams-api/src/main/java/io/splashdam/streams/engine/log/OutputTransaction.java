@@ -49,6 +49,14 @@ public interface OutputTransaction extends Outputs, AutoCloseable {
         return Long.MAX_VALUE;
     }
 
+    /**
+     * Sends the collected records without committing them. Returns the offset after the last record of each partition, or nothing if
+     * records get their offsets only with the commit. No commit may be pending.
+     */
+    default Map<TopicPartition, Long> sendUncommitted() {
+        return Map.of();
+    }
+
     /** Returns the size of the collected records in bytes. */
     long bufferedBytes();
 

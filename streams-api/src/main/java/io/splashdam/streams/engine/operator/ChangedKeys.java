@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +30,16 @@ public final class ChangedKeys {
      *
      * @param topicsByStore the topic of a source whose keys a store has. The same applies to the records that reach a node
      * @param isChanged tells whether a topic has a text only under its changed key. It may read the topic
+     * @param onMissed gets a topic, and a text that a join would have to match if the topic gets it later
      */
     public record Origins(
             Map<String, String> topicsByStore,
             Map<String, String> topicsByNode,
-            BiPredicate<String, String> isChanged) {}
+            BiPredicate<String, String> isChanged,
+            BiConsumer<String, String> onMissed) {}
 
     private final BiPredicate<String, String> isChanged;
+    private final BiConsumer<String, String> onMissed;
     private final @Nullable String tableTopic;
     private final @Nullable String ownTopic;
 
@@ -46,7 +50,8 @@ public final class ChangedKeys {
     public ChangedKeys(OperatorContext context, List<String> stores) {
         Origins origins = context.appConfigs().get(SETTING) instanceof Origins given
                 ? given
-                : new Origins(Map.of(), Map.of(), (topic, text) -> false);
+                : new Origins(Map.of(), Map.of(), (_, _) -> false, (_, _) -> {});
+        this.onMissed = origins.onMissed;
         this.isChanged = origins.isChanged;
         this.tableTopic = stores.stream()
                 .map(origins.topicsByStore::get)
@@ -85,6 +90,14 @@ public final class ChangedKeys {
             throw new StreamsException("the key " + key.get() + " has no row in this join, because the source of topic "
                     + tableTopic + " has changed it to " + other + "; put that key in quotes in its file, or read the"
                     + " field as a Long and join with String.valueOf(field)");
+        }
+    }
+
+    /** Does the same for a join in which a later record of the table's source would match. The pipeline reports that record. */
+    public void expectNeverChanged(Field key) {
+        expectUnchanged(key);
+        if (tableTopic != null && otherForm(key) instanceof String other && !other.endsWith(".0")) {
+            onMissed.accept(tableTopic, String.valueOf(key.get()));
         }
     }
 

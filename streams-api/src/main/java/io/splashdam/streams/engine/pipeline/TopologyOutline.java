@@ -7,6 +7,7 @@ import io.splashdam.streams.StreamsConfig;
 import io.splashdam.streams.Topology;
 import io.splashdam.streams.engine.app.FoundSources;
 import io.splashdam.streams.engine.changes.Announcements;
+import io.splashdam.streams.engine.changes.MissedTombstones;
 import io.splashdam.streams.engine.changes.TopologySummary;
 import io.splashdam.streams.engine.delay.Retrying;
 import io.splashdam.streams.engine.dsl.Graph;
@@ -44,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -315,13 +317,20 @@ public final class TopologyOutline {
                 .anyMatch(kind -> kind.is(node));
     }
 
+    /** Returns true if a start finds the rows whose tombstones an input has lost, and deletes them. */
+    public boolean repairsMissedTombstones(String topic, LogClient logClient) {
+        return !MissedTombstones.stepsFor(topic, topology, logClient).isEmpty();
+    }
+
     /**
      * Returns the settings with which joins find the rows whose keys a source has changed, as from {@code 1.0} to {@code 1}.
      *
      * @param isOfSource selects the topics that such a source writes
      * @param isChanged tells whether a topic has a text only under its changed key
+     * @param onMissed gets a topic, and a text that a join would miss if the topic gets it later under its changed key
      */
-    public StreamsConfig configWithChangedKeys(Predicate<String> isOfSource, BiPredicate<String, String> isChanged) {
+    public StreamsConfig configWithChangedKeys(
+            Predicate<String> isOfSource, BiPredicate<String, String> isChanged, BiConsumer<String, String> onMissed) {
         Map<String, String> byStore = new HashMap<>();
         Map<String, String> byNode = new HashMap<>();
         for (SubTopology each : topology.subTopologies()) {
@@ -342,7 +351,7 @@ public final class TopologyOutline {
                 || nodes().anyMatch(OperatorKind.TABLE_JOIN::is);
         return !hasJoin || (byStore.isEmpty() && byNode.isEmpty())
                 ? config
-                : config.with(ChangedKeys.SETTING, new ChangedKeys.Origins(byStore, byNode, isChanged));
+                : config.with(ChangedKeys.SETTING, new ChangedKeys.Origins(byStore, byNode, isChanged, onMissed));
     }
 
     /** Finds the nodes and the tables that get the keys of a topic unchanged. */

@@ -102,6 +102,33 @@ class PipelineIT extends WithPlugins {
         assertThat(machine.lines("lines")).containsExactly("a");
     }
 
+    @Test
+    @Tag("soak")
+    void aServiceRecordsThatItsSinkHasFallenBehindTheRetention() throws Exception {
+        machine.write("p.properties", SINK, "topic.numbers.partitions=1", "connect.offset.flush.interval.ms=100");
+        Path lock = machine.write("lines.locked");
+        try (Splashdam broker = Splashdam.inMemory();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", broker.listen(0)))) {
+            String onCluster = " p.properties --bootstrap " + broker.listen(0);
+            var service = machine.start("serve" + onCluster);
+            service.field("connect");
+            try (var writer = TopicWriter.of(broker, "numbers", Serdes.String(), Serdes.String())) {
+                writer.write(null, "a").get();
+                admin.deleteRecords(Map.of(new TopicPartition("numbers", 0), RecordsToDelete.beforeOffset(-1)))
+                        .all()
+                        .get();
+                writer.write(null, "b").get();
+            }
+
+            Files.delete(lock);
+            Machine.eventually(() -> assertThat(machine.lines("lines")).containsExactly("b"));
+            service.stop();
+
+            assertThat(machine.start("run" + onCluster).awaitExit(1))
+                    .contains("sink.out: records were deleted before they were read");
+        }
+    }
+
     private void writeAndDeleteAll(List<String> values) throws Exception {
         try (Splashdam broker = Splashdam.open(machine.directory.resolve("data"));
                 var writer = TopicWriter.of(broker, "numbers", Serdes.String(), Serdes.String());

@@ -86,7 +86,7 @@ final class Deliveries implements AutoCloseable {
                 PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
     }
 
-    /** Reads the deliveries that have been committed meanwhile. The source must have no open transaction. */
+    /** Reads the deliveries that have been committed meanwhile. The source must have no uncommitted records. */
     void update() {
         long nowMs = clock.millis();
         if (nowMs - periodStartMs >= MEMORY_MS) {

@@ -1,6 +1,7 @@
 package io.splashdam.connect.internal.http.source;
 
 import io.splashdam.broker.console.Page;
+import io.splashdam.pipeline.connector.RetriableFailure;
 import io.splashdam.pipeline.connector.Source;
 import io.splashdam.pipeline.connector.SourceOutput;
 import io.splashdam.pipeline.connector.SourceRecord;
@@ -28,10 +29,14 @@ final class RequestWriter implements Source {
     }
 
     @Override
-    public boolean poll(SourceOutput output, long maxBytes) {
+    public boolean poll(SourceOutput output, long maxBytes) throws RetriableFailure {
         taken = queue.take(maxBytes);
         if (taken.stream().anyMatch(request -> request.delivery != null)) {
             deliveries.update();
+            // Another process may be about to write the same delivery.
+            if (taken.stream().anyMatch(this::isNewDelivery) && context.awaitTurn()) {
+                deliveries.update();
+            }
         }
         Set<Digest> written = new HashSet<>();
         for (PendingRequest request : taken) {
@@ -48,6 +53,10 @@ final class RequestWriter implements Source {
             }
         }
         return false;
+    }
+
+    private boolean isNewDelivery(PendingRequest request) {
+        return request.delivery != null && !deliveries.contains(request.delivery);
     }
 
     /** Checks all records before the first one is added, because other requests share the transaction. */

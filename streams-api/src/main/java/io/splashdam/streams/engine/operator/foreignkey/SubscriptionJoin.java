@@ -98,7 +98,7 @@ public final class SubscriptionJoin implements Operator {
         if (isFound) {
             matches.onMatch();
         } else {
-            changedKeys.expectUnchanged(foreignKey);
+            changedKeys.expectNeverChanged(foreignKey);
             matches.onMiss(true, foreignKey);
             meter.count(reasonOfMiss);
         }

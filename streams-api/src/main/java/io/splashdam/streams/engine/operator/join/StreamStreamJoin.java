@@ -328,7 +328,7 @@ public final class StreamStreamJoin implements Operator {
             found.clear();
         }
         if (found.count() == 0 && !getsAllKeys) {
-            changedKeys.expectUnchanged(in.key());
+            changedKeys.expectNeverChanged(in.key());
         }
         return otherKey;
     }

@@ -122,7 +122,7 @@ public final class TableTableJoin implements Operator {
             matches.onMatch(key);
             return;
         }
-        changedKeys.expectUnchanged(key);
+        changedKeys.expectNeverChanged(key);
         matches.onMiss(isLeft, key);
         meter.count(isKept() ? StepReason.KEPT_NO_PARTNER : JoinMatches.onArrival(isLeft));
     }
