@@ -46,9 +46,6 @@ final class CheckedFields extends DelegatingDeserializer {
 
     private final BeanDescription bean;
 
-    /** False if an annotation of the owner has changed the deserializer. */
-    private final boolean isOriginal;
-
     private volatile @Nullable Fields fields;
 
     /** Receives each field of each class that is read. A reader has it as the attribute {@code Listener.class}. */
@@ -64,12 +61,10 @@ final class CheckedFields extends DelegatingDeserializer {
             List<Field> all,
             Map<String, Integer> indexes,
             FieldNames similar,
-            Map<SettableBeanProperty, AnnotatedMember> optionals,
-            @Nullable RecordReader shortcut) {}
+            Map<SettableBeanProperty, AnnotatedMember> optionals) {}
 
-    private CheckedFields(ValueDeserializer<?> plain, BeanDescription bean, boolean isOriginal) {
+    private CheckedFields(ValueDeserializer<?> plain, BeanDescription bean) {
         super(plain);
-        this.isOriginal = isOriginal;
         this.bean = bean;
     }
 
@@ -80,13 +75,13 @@ final class CheckedFields extends DelegatingDeserializer {
                 DeserializationConfig config, BeanDescription.Supplier bean, ValueDeserializer<?> plain) {
             boolean hasFields = plain instanceof BeanDeserializerBase base
                     && !base.getValueInstantiator().canCreateUsingDelegate();
-            return hasFields ? new CheckedFields(plain, bean.get(), true) : ExactScalars.extend(plain);
+            return hasFields ? new CheckedFields(plain, bean.get()) : ExactScalars.extend(plain);
         }
     }
 
     @Override
     protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> plain) {
-        return plain instanceof BeanDeserializerBase ? new CheckedFields(plain, bean, false) : plain;
+        return plain instanceof BeanDeserializerBase ? new CheckedFields(plain, bean) : plain;
     }
 
     /** The fields of a {@code JsonUnwrapped} object are mixed with those of its owner, so they cannot be checked. */
@@ -108,10 +103,6 @@ final class CheckedFields extends DelegatingDeserializer {
             return super.deserialize(in, context);
         }
         Fields known = fields(context.getConfig());
-        RecordReader shortcut = known.shortcut();
-        if (shortcut != null && first == JsonToken.START_OBJECT && context.getAttribute(RecordReader.ALLOWED) != null) {
-            return shortcut.read(in, context);
-        }
         Object read = super.deserialize(new CheckingParser(in, known, context), context);
         for (var optional : known.optionals().entrySet()) {
             if (optional.getValue().getValue(read) == null) {
@@ -119,12 +110,6 @@ final class CheckedFields extends DelegatingDeserializer {
             }
         }
         return read;
-    }
-
-    /** Returns null if only the general code can read the class. */
-    @Nullable
-    RecordReader shortcut(DeserializationConfig config) {
-        return fields(config).shortcut();
     }
 
     private Fields fields(DeserializationConfig config) {
@@ -165,8 +150,7 @@ final class CheckedFields extends DelegatingDeserializer {
                     indexes,
                     // A class with a setter for unknown fields expects them there.
                     new FieldNames(bean.findAnySetterAccessor() == null ? indexes : Map.of()),
-                    optionals(),
-                    isOriginal ? RecordReader.of(_delegatee, config) : null);
+                    optionals());
         }
     }
 

@@ -62,7 +62,10 @@ final class JsonCodec<T> implements CodecSerde<T> {
     /** The codec of inputs and outputs, which may copy the bytes of this one. It is this codec, unless this one is for state. */
     private final JsonCodec<T> ofTopics;
 
-    /** Reads the same objects faster, but does not explain failures. Null with a mapper of the application. */
+    /**
+     * Is {@link #reader} with Jackson's faster parser for doubles. Null with a mapper of the application. The fingerprints of
+     * pipelines depend on this field.
+     */
     private final @Nullable ObjectReader quickReader;
 
     /** Null until it is needed. Several threads may compute it, with equal results. */
@@ -88,9 +91,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
                 ? mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 : mapper.readerFor(type);
         this.writer = isOfKeys ? SortingGenerator.configure(mapper.writerFor(type)) : mapper.writerFor(type);
-        this.quickReader = hasDefaultRules
-                ? reader.withAttribute(RecordReader.ALLOWED, true).with(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
-                : null;
+        this.quickReader = hasDefaultRules ? reader.with(StreamReadFeature.USE_FAST_DOUBLE_PARSER) : null;
         this.roundTrip = hasDefaultRules ? null : RoundTrip.never("it has a mapper of the application");
     }
 
@@ -228,35 +229,36 @@ final class JsonCodec<T> implements CodecSerde<T> {
     public T deserialize(byte[] bytes, int at, int length) {
         SerdeMeter meter = SerdeMeter.enter();
         try {
-            return quickReader == null ? read(reader, bytes, at, length) : readQuickly(quickReader, bytes, at, length);
+            T plain = readPlain(bytes, at, length);
+            return plain != null ? plain : read(quickReader != null ? quickReader : reader, bytes, at, length);
         } finally {
             meter.exit();
         }
     }
 
-    private T readQuickly(ObjectReader quick, byte[] bytes, int at, int length) {
+    /** Returns null if Jackson has to read the JSON, or to explain a failure. */
+    private @Nullable T readPlain(byte[] bytes, int at, int length) {
+        PlainRecordReader plain = plainReader();
         try {
-            PlainRecordReader plain = PlainRecordReader.of(type);
-            Object record = plain == null || (isOfKeys && plain.hasDoubles()) ? null : plain.read(bytes, at, length);
-            return record != null ? type.cast(record) : parse(quick, bytes, at, length);
-        } catch (RuntimeException e) {
-            return read(reader, bytes, at, length);
-        }
-    }
-
-    @Override
-    public @Nullable T deserializeAhead(byte[] bytes, int at, int length) {
-        PlainRecordReader plain = quickReader == null || isOfKeys ? null : PlainRecordReader.of(type);
-        try {
-            return plain == null || plain.runsUserCode() ? null : type.cast(plain.read(bytes, at, length));
+            return plain == null || (isOfKeys && plain.hasDoubles()) ? null : type.cast(plain.read(bytes, at, length));
         } catch (RuntimeException e) {
             return null;
         }
     }
 
+    private @Nullable PlainRecordReader plainReader() {
+        return quickReader == null ? null : PlainRecordReader.of(type);
+    }
+
+    @Override
+    public @Nullable T deserializeAhead(byte[] bytes, int at, int length) {
+        PlainRecordReader plain = isOfKeys ? null : plainReader();
+        return plain == null || plain.runsUserCode() ? null : readPlain(bytes, at, length);
+    }
+
     @Override
     public @Nullable TimeReader timeReader(ClassDesc owner, String accessor) {
-        PlainRecordReader plain = quickReader == null || isOfKeys ? null : PlainRecordReader.of(type);
+        PlainRecordReader plain = isOfKeys ? null : plainReader();
         if (plain == null || plain.runsUserCode() || !owner.descriptorString().equals(type.descriptorString())) {
             return null;
         }
@@ -277,9 +279,9 @@ final class JsonCodec<T> implements CodecSerde<T> {
         read(reader.withAttribute(ExactScalars.UNKNOWN_LOCALE, true), bytes, at, length);
     }
 
-    private T read(ObjectReader explaining, byte[] bytes, int at, int length) {
+    private T read(ObjectReader chosen, byte[] bytes, int at, int length) {
         try {
-            return parse(explaining, bytes, at, length);
+            return parse(chosen, bytes, at, length);
         } catch (JacksonException e) {
             String path = path(e, treeOf(bytes, at, length));
             if (e instanceof MismatchedInputException mismatch
@@ -330,7 +332,7 @@ final class JsonCodec<T> implements CodecSerde<T> {
 
     @Override
     public boolean hasFixedFields() {
-        PlainRecordReader plain = quickReader == null ? null : PlainRecordReader.of(type);
+        PlainRecordReader plain = plainReader();
         return plain != null && plain.isFlat();
     }
 
@@ -376,7 +378,8 @@ final class JsonCodec<T> implements CodecSerde<T> {
 
     private JsonNode treeOf(byte[] bytes, int at, int length) {
         try {
-            return mapper.readTree(bytes, at, length);
+            return reader.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(bytes, at, length);
         } catch (RuntimeException e) {
             return MissingNode.getInstance();
         }

@@ -11,20 +11,23 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the tokens of plain JSON: texts without escapes, short numbers without an exponent, {@code true}, {@code false} and
+ * Reads the tokens of plain JSON: names without escapes, texts, short numbers, {@code true}, {@code false} and
  * {@code null}. A method returns false at anything else, whether it is valid JSON or not. Owned by one thread.
  */
 final class PlainJsonCursor {
     /** The result of {@link #integer} for a value that is not a plain integer. No plain integer is that large. */
     static final long NO_INTEGER = Long.MIN_VALUE;
 
-    /** A long holds every number with so many digits. */
-    private static final int MAX_INTEGER_DIGITS = 18;
+    /** An unsigned long holds every number with so many digits. */
+    private static final int MAX_INTEGER_DIGITS = 19;
 
     /** A double holds every integer with so many digits. */
     private static final int MAX_DIGITS_BEFORE_POINT = 15;
 
     private static final int MAX_DIGITS_AFTER_POINT = 25;
+
+    /** With so many digits, no double becomes zero or infinite. */
+    private static final int MAX_EXPONENT_DIGITS = 2;
 
     private static final int MAX_SKIPPED_DEPTH = 16;
     private static final int SHORT_NAME_BYTES = 2 * Long.BYTES;
@@ -42,6 +45,8 @@ final class PlainJsonCursor {
     private int valueEnd;
     private boolean isText;
     private boolean isAscii;
+    private boolean hasEscapes;
+    private long unquotedInteger;
 
     /** Holds a name with its quotes and its colon. The first 16 bytes are compared as two numbers (KeyBytesBenchmark). */
     static final class Name {
@@ -76,20 +81,31 @@ final class PlainJsonCursor {
         this.end = at + length;
     }
 
-    /** Skips a brace, a bracket, a colon or a comma, and the spaces after it. */
+    /** Skips a brace, a bracket, a colon or a comma, and the white space around it. */
     boolean skip(char separator) {
-        if (at == end || bytes[at] != separator) {
-            return false;
+        if (!isAt(separator)) {
+            skipWithSpaces(0);
+            if (!isAt(separator)) {
+                return false;
+            }
         }
         skipWithSpaces(1);
         return true;
     }
 
+    private boolean isAt(char character) {
+        return at < end && bytes[at] == character;
+    }
+
     private void skipWithSpaces(int length) {
         at += length;
-        while (at < end && bytes[at] == ' ') {
+        while (at < end && isSpace(bytes[at])) {
             at++;
         }
+    }
+
+    private static boolean isSpace(byte next) {
+        return next <= ' ' && (next == ' ' || next == '\n' || next == '\r' || next == '\t');
     }
 
     /** Skips a name and the spaces after its colon, if it comes next. */
@@ -119,7 +135,7 @@ final class PlainJsonCursor {
             return true;
         }
         do {
-            if (isObject && !(next() && isText && skip(':'))) {
+            if (isObject && !nextName()) {
                 return false;
             }
             if (isAtStructure() ? maxDepth == 1 || !skipStructure(maxDepth - 1) : !next()) {
@@ -133,9 +149,15 @@ final class PlainJsonCursor {
         return at == end;
     }
 
-    /** Reads a scalar or a name, which the other methods then describe. */
+    /** Reads a name, which {@link #text} then returns, and its colon. */
+    boolean nextName() {
+        return next() && isText && !hasEscapes && skip(':');
+    }
+
+    /** Reads a scalar, which the other methods then describe. */
     boolean next() {
-        isText = at < end && bytes[at] == '"';
+        isText = isAt('"');
+        hasEscapes = false;
         return isText ? nextText() : nextWord();
     }
 
@@ -151,7 +173,12 @@ final class PlainJsonCursor {
                 // Jackson has its own rules for malformed UTF-8, which the JDK replaces by this character.
                 return isAscii || text().indexOf('\uFFFD') < 0;
             }
-            if (next < ' ' || next == '\\') {
+            if (next == '\\') {
+                hasEscapes = true;
+                if (!JsonEscapes.isValid(bytes, ++i, end)) {
+                    return false;
+                }
+            } else if (next < ' ') {
                 return false;
             }
             allBits |= next;
@@ -176,12 +203,13 @@ final class PlainJsonCursor {
 
     private boolean nextWord() {
         valueAt = at;
-        while (at < end && bytes[at] != ',' && bytes[at] != '}' && bytes[at] != ']') {
+        while (at < end && bytes[at] != ',' && bytes[at] != '}' && bytes[at] != ']' && !isSpace(bytes[at])) {
             at++;
         }
         valueEnd = at;
         isAscii = true;
-        return integer() != NO_INTEGER || isDecimal() || is("null") || is("true") || is("false");
+        unquotedInteger = parseInteger();
+        return unquotedInteger != NO_INTEGER || isDecimal() || is("null") || is("true") || is("false");
     }
 
     boolean isText() {
@@ -206,7 +234,8 @@ final class PlainJsonCursor {
     }
 
     String text() {
-        return new String(bytes, valueAt, valueEnd - valueAt, isAscii ? ISO_8859_1 : UTF_8);
+        String raw = new String(bytes, valueAt, valueEnd - valueAt, isAscii ? ISO_8859_1 : UTF_8);
+        return hasEscapes ? JsonEscapes.replace(raw) : raw;
     }
 
     /** Returns null unless the value has the usual form of an instant. Throws a {@code DateTimeException} if its day does not exist. */
@@ -217,6 +246,10 @@ final class PlainJsonCursor {
 
     /** Returns the integer that the value is, with or without quotes, or else {@link #NO_INTEGER}. */
     long integer() {
+        return isText ? parseInteger() : unquotedInteger;
+    }
+
+    private long parseInteger() {
         int first = firstDigit();
         if (!isWholePart(first, valueEnd, MAX_INTEGER_DIGITS)) {
             return NO_INTEGER;
@@ -229,10 +262,13 @@ final class PlainJsonCursor {
             }
             number = 10 * number + digit;
         }
+        if (number < 0) {
+            return NO_INTEGER;
+        }
         return first == valueAt ? number : -number;
     }
 
-    /** Returns true for a number such as {@code 12} or {@code -0.50}, with or without quotes. */
+    /** Returns true for a number such as {@code 12}, {@code -0.50} or {@code 1.0E7}, with or without quotes. */
     boolean isDecimal() {
         int first = firstDigit();
         int point = endOfDigits(first);
@@ -243,11 +279,24 @@ final class PlainJsonCursor {
             // The sign of -0 depends on whether it is read as an integer.
             return !is("-0");
         }
-        int digits = valueEnd - point - 1;
-        return bytes[point] == '.'
-                && digits > 0
+        if (bytes[point] != '.') {
+            return isExponent(point);
+        }
+        int afterFraction = endOfDigits(point + 1);
+        int digits = afterFraction - point - 1;
+        return digits > 0
                 && digits <= MAX_DIGITS_AFTER_POINT
-                && endOfDigits(point + 1) == valueEnd;
+                && (afterFraction == valueEnd || isExponent(afterFraction));
+    }
+
+    /** Returns true if the rest of the value is an exponent. */
+    private boolean isExponent(int from) {
+        boolean hasSign = from + 1 < valueEnd && (bytes[from + 1] == '-' || bytes[from + 1] == '+');
+        int first = from + (hasSign ? 2 : 1);
+        return (bytes[from] == 'e' || bytes[from] == 'E')
+                && first < valueEnd
+                && valueEnd - first <= MAX_EXPONENT_DIGITS
+                && endOfDigits(first) == valueEnd;
     }
 
     private int firstDigit() {

@@ -11,11 +11,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationContext;
-import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.deser.SettableBeanProperty;
 
 /**
- * Reads a record of {@linkplain PlainValue scalars, records and lists} from {@linkplain PlainJsonCursor plain JSON},
+ * Reads a record of {@linkplain PlainValue scalars, records and containers} from {@linkplain PlainJsonCursor plain JSON},
  * without a parser of Jackson (docs/internals/design/serialization.md). It either has the result of the default mapper,
  * or it has none and leaves the JSON to that mapper. Thread-safe.
  */
@@ -36,7 +35,7 @@ final class PlainRecordReader {
         }
     };
 
-    private final RecordReader rules;
+    private final RecordCreator creator;
     private final PlainValue[] types;
     private final boolean hasDoubles;
     private final Class<?> type;
@@ -48,11 +47,11 @@ final class PlainRecordReader {
     private volatile Name[] names = {};
 
     /** @param component the index of the component, or {@link #UNKNOWN} */
-    private record Name(PlainJsonCursor.Name text, int component) {}
+    private record Name(String text, PlainJsonCursor.Name json, int component) {}
 
-    private PlainRecordReader(Class<?> type, RecordReader rules, List<PlainValue> types) {
+    private PlainRecordReader(Class<?> type, RecordCreator creator, List<PlainValue> types) {
         this.type = type;
-        this.rules = rules;
+        this.creator = creator;
         this.types = types.toArray(PlainValue[]::new);
         this.hasDoubles = types.stream().anyMatch(PlainValue::hasDoubles);
     }
@@ -67,27 +66,23 @@ final class PlainRecordReader {
         if (!type.isRecord() || outer.contains(type)) {
             return null;
         }
-        ObjectMapper mapper = JsonSerde.DEFAULT_MAPPER;
-        DeserializationContext context = mapper._deserializationContext();
+        DeserializationContext context = JsonSerde.DEFAULT_MAPPER._deserializationContext();
         try {
-            RecordReader rules =
-                    context.findRootValueDeserializer(mapper.constructType(type)) instanceof CheckedFields checked
-                            ? checked.shortcut(context.getConfig())
-                            : null;
-            if (rules == null || rules.components().size() > MAX_COMPONENTS) {
+            RecordCreator creator = RecordCreator.of(type, context);
+            if (creator == null || creator.components().size() > MAX_COMPONENTS) {
                 return null;
             }
             Set<Class<?>> owners = new HashSet<>(outer);
             owners.add(type);
             List<PlainValue> types = new ArrayList<>();
-            for (SettableBeanProperty component : rules.components()) {
+            for (SettableBeanProperty component : creator.components()) {
                 PlainValue plain = PlainValue.of(component, component.getType(), owners, context);
                 if (plain == null) {
                     return null;
                 }
                 types.add(plain);
             }
-            return new PlainRecordReader(type, rules, types);
+            return new PlainRecordReader(type, creator, types);
         } catch (RuntimeException e) {
             // The mapper reports this for each value.
             return null;
@@ -104,7 +99,7 @@ final class PlainRecordReader {
         return known;
     }
 
-    /** Returns true if the record contains neither records nor lists. */
+    /** Returns true if the record contains neither records, collections nor maps. */
     boolean isFlat() {
         return Stream.of(types).allMatch(PlainValue::isScalar);
     }
@@ -117,7 +112,7 @@ final class PlainRecordReader {
     /**
      * Returns null if the JSON is left to Jackson.
      *
-     * @throws RuntimeException if only Jackson's general code can read the JSON, or explain the failure
+     * @throws RuntimeException if only Jackson can read the JSON, or explain the failure
      */
     @Nullable
     Object read(byte[] bytes, int at, int length) {
@@ -137,7 +132,7 @@ final class PlainRecordReader {
         int name = -1;
         Name[] known = names;
         do {
-            if (++name >= known.length || !in.skip(known[name].text)) {
+            if (++name >= known.length || !in.skip(known[name].json)) {
                 name = readOtherName(in);
                 known = names;
             }
@@ -158,8 +153,8 @@ final class PlainRecordReader {
             values[component] = value;
             present |= 1L << component;
         } while (in.skip(','));
-        boolean isComplete = Long.bitCount(present) == values.length || mayLackRest(present);
-        return isComplete && in.skip('}') ? rules.create(values) : null;
+        boolean isComplete = Long.bitCount(present) == values.length || addAbsent(values, present);
+        return isComplete && in.skip('}') ? creator.create(values) : null;
     }
 
     /** Returns the index of the component with a name, or -1 unless that is an instant. */
@@ -181,7 +176,7 @@ final class PlainRecordReader {
             int name = -1;
             for (char before = '{'; in.skip(before); before = ',') {
                 Name[] known = names;
-                name = ++name < known.length && in.skip(known[name].text) ? name : readOtherName(in);
+                name = ++name < known.length && in.skip(known[name].json) ? name : readOtherName(in);
                 if (name >= 0 && names[name].component == component) {
                     return types[component].read(in) instanceof Instant time ? time : null;
                 } else if (name < 0 || !in.skipValue()) {
@@ -198,27 +193,41 @@ final class PlainRecordReader {
     private int readOtherName(PlainJsonCursor in) {
         Name[] known = names;
         for (int index = 0; index < known.length; index++) {
-            if (in.skip(known[index].text)) {
+            if (in.skip(known[index].json)) {
                 return index;
             }
         }
-        return known.length < MAX_NAMES && in.next() && in.isText() && in.skip(':') ? addName(in.text()) : -1;
+        if (!in.nextName()) {
+            return -1;
+        }
+        // A known name may have white space before its colon.
+        String text = in.text();
+        for (int index = 0; index < known.length; index++) {
+            if (known[index].text.equals(text)) {
+                return index;
+            }
+        }
+        return known.length < MAX_NAMES ? addName(text) : -1;
     }
 
     /** Synchronized, so that no name is lost whose index another thread uses. Two threads may add the same name. */
     private synchronized int addName(String text) {
-        Integer component = rules.indexOf(text);
+        Integer component = creator.indexOf(text);
         Name[] more = Arrays.copyOf(names, names.length + 1);
-        more[names.length] = new Name(new PlainJsonCursor.Name(text), component == null ? UNKNOWN : component);
+        more[names.length] = new Name(text, new PlainJsonCursor.Name(text), component == null ? UNKNOWN : component);
         names = more;
         return more.length - 1;
     }
 
-    /** A missing primitive is left to Jackson, because it is 0 only in stored values. */
-    private boolean mayLackRest(long present) {
+    /** Returns false if a missing component is required, or is a primitive, which is 0 only in stored values. */
+    private boolean addAbsent(Object[] values, long present) {
         for (int component = 0; component < types.length; component++) {
-            if ((present & 1L << component) == 0 && !rules.mayLack(component, true)) {
-                return false;
+            if ((present & 1L << component) == 0) {
+                values[component] = types[component].ofNull();
+                if (values[component] == PlainValue.NOT_PLAIN
+                        || creator.components().get(component).isRequired()) {
+                    return false;
+                }
             }
         }
         return true;

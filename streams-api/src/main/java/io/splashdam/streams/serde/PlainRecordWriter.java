@@ -3,7 +3,6 @@ package io.splashdam.streams.serde;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.splashdam.state.ByteSink;
-import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,7 +10,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.SerializationContext;
@@ -21,15 +19,11 @@ import tools.jackson.databind.ser.PropertyWriter;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
 /**
- * Writes a record of scalars and other such records without a generator of Jackson
+ * Writes a record of {@linkplain PlainValueWriter scalars, records and lists} without a generator of Jackson
  * (docs/internals/design/serialization.md). It either writes the bytes of the default mapper, or it writes nothing and
  * leaves the record to that mapper. Thread-safe.
  */
 final class PlainRecordWriter {
-    /** The JSON of these classes is the result of {@code toString}. */
-    private static final Set<Class<?>> UNQUOTED =
-            Set.of(Integer.class, Long.class, Double.class, BigDecimal.class, Boolean.class);
-
     private static final ClassValue<Optional<PlainRecordWriter>> WRITERS = new ClassValue<>() {
         @Override
         protected Optional<PlainRecordWriter> computeValue(Class<?> type) {
@@ -44,17 +38,10 @@ final class PlainRecordWriter {
 
     private final Component[] components;
 
-    /**
-     * @param start the separator, the name and the colon
-     * @param toText returns the text that has to be quoted, or is null for a number, a boolean or a record
-     */
+    /** @param start the separator, the name and the colon */
     // Components are never compared.
     @SuppressWarnings("ArrayRecordComponent")
-    private record Component(
-            byte[] start,
-            BeanPropertyWriter accessor,
-            @Nullable Function<Object, String> toText,
-            @Nullable PlainRecordWriter nested) {}
+    private record Component(byte[] start, BeanPropertyWriter accessor, PlainValueWriter value) {}
 
     private PlainRecordWriter(List<Component> components) {
         this.components = components.toArray(Component[]::new);
@@ -66,7 +53,7 @@ final class PlainRecordWriter {
     }
 
     /** @param outer the records that contain this one. A recursive record is left to Jackson, which limits its depth */
-    private static @Nullable PlainRecordWriter create(Class<?> type, Set<Class<?>> outer) {
+    static @Nullable PlainRecordWriter create(Class<?> type, Set<Class<?>> outer) {
         if (!type.isRecord() || outer.contains(type)) {
             return null;
         }
@@ -82,29 +69,16 @@ final class PlainRecordWriter {
         List<Component> components = new ArrayList<>();
         for (Iterator<PropertyWriter> all = root.properties(); all.hasNext(); ) {
             BeanPropertyWriter accessor = (BeanPropertyWriter) all.next();
-            Class<?> declared = MethodType.methodType(accessor.getType().getRawClass())
-                    .wrap()
-                    .returnType();
-            Function<Object, String> toText =
-                    textOf(declared, provider.findPrimaryPropertySerializer(declared, accessor));
-            PlainRecordWriter nested = accessor.getTypeSerializer() == null ? create(declared, owners) : null;
-            if ((toText == null && nested == null && !UNQUOTED.contains(declared)) || !isPlain(accessor.getName())) {
+            PlainValueWriter value = PlainValueWriter.of(accessor, accessor.getType(), owners, provider);
+            if (value == null
+                    || accessor.getTypeSerializer() != null
+                    || !PlainValueWriter.isPlain(accessor.getName())) {
                 return null;
             }
             String start = (components.isEmpty() ? "{\"" : ",\"") + accessor.getName() + "\":";
-            components.add(new Component(start.getBytes(UTF_8), accessor, toText, nested));
+            components.add(new Component(start.getBytes(UTF_8), accessor, value));
         }
         return components.isEmpty() ? null : new PlainRecordWriter(components);
-    }
-
-    private static @Nullable Function<Object, String> textOf(Class<?> type, ValueSerializer<?> serializer) {
-        if (serializer instanceof IsoTimes.Writer<?> times) {
-            return times::text;
-        }
-        if (JacksonAnnotations.isPlainEnum(type)) {
-            return constant -> ((Enum<?>) constant).name();
-        }
-        return type == String.class ? String.class::cast : null;
     }
 
     /**
@@ -128,39 +102,10 @@ final class PlainRecordWriter {
             Component component, Object record, UnaryOperator<BigDecimal> decimals, ByteSink into) {
         into.write(component.start, 0, component.start.length);
         try {
-            Object value = component.accessor.get(record);
-            if (value != null && component.nested != null) {
-                return component.nested.write(value, decimals, into);
-            }
-            return value == null || component.toText == null
-                    ? writeUnquoted(value instanceof BigDecimal number ? decimals.apply(number) : value, into)
-                    : writeQuoted(component.toText.apply(value), into);
+            return component.value.write(component.accessor.get(record), decimals, into);
         } catch (Exception e) {
             // Jackson's message names the component.
             return false;
         }
-    }
-
-    private static boolean writeUnquoted(@Nullable Object value, ByteSink into) {
-        into.writeUtf8(String.valueOf(value));
-        return !(value instanceof Double number) || Double.isFinite(number);
-    }
-
-    private static boolean writeQuoted(String text, ByteSink into) {
-        into.writeByte('"');
-        into.writeUtf8(text);
-        into.writeByte('"');
-        return isPlain(text);
-    }
-
-    /** Returns true if Jackson escapes no character of a text. */
-    private static boolean isPlain(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char next = text.charAt(i);
-            if (next < ' ' || next == '"' || next == '\\' || Character.isSurrogate(next)) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.splashdam.broker.process.Soak;
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.serde.Codecs;
@@ -23,8 +24,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.UUID;
 import org.apache.kafka.common.serialization.Serde;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,11 +45,19 @@ class PlainRecordsTest {
             ("null true false True nul 0 -0 7 -7 07 +7 - 1.0 -0.0 1.50 1. .5 00.5 1.5.2 1e3 NaN"
                             + " 2147483647 2147483648 -2147483648 -2147483649 999999999999999999 9223372036854775808"
                             + " 999999999999999 9007199254740993 0.1000000000000000055511151 123456789012345.678901234567890"
+                            + " 9223372036854775807 -9223372036854775807 -9223372036854775808 9999999999999999999 18446744073709551617"
+                            + " 32767 32768 -32769 16777215 16777217 7.038531e-26 1e-50 1e39"
+                            + " 1.0E7 -1.5e-7 0e0 -0e0 1E+99 1e-99 1e100 1e-400 1e400 1e 1e+ 1.e3 1e1.5 1e07"
+                            + " 123e4567-e89b-12d3-a456-426614174000 123E4567-E89B-12D3-A456-426614174000 1-2-3-4-5"
+                            + " +23e4567-e89b-12d3-a456-426614174000 123e456-7e89b-12d3-a456-426614174000"
+                            + " \\\" \\ \\x \\/\\b\\f\\r\\t \\u0053 \\u0031 \\u00e9\u00c3\u00a9 \\u00g9 \\u12 \\ud83d\\uDE00 \\ud83d \\ude00a"
                             + " S s XL 2026-03-01T12:00:05Z 2026-02-30T12:00:05Z 2026-03-01T24:00:00Z 2026-03-01 a,b} a\\\\ \\n \t \u007f"
                             + " \u00c3\u00a9 \u00c3 \u00c0\u0080 \u00ed\u00a0\u0080 \u00ef\u00bf\u00bd \u00f0\u009f\u0098\u0080 [] {} ")
                     .split(" ", -1);
 
-    private static final String[] NAMES = {"x", "", "old", "ID", "unit_price", "unitPrice", "@type", "\u00c3\u00a9"};
+    private static final String[] NAMES = {
+        "x", "", "old", "ID", "unit_price", "unitPrice", "@type", "\u00c3\u00a9", "\\u0069d", "\\ud83d"
+    };
 
     enum Size {
         S,
@@ -82,6 +95,28 @@ class PlainRecordsTest {
 
     record Inner(Primitives primitives, String text) {}
 
+    record CityDay(String city, LocalDate day) {}
+
+    record Sale(CityDay key, long cents) {}
+
+    record Maybe(
+            UUID id, Optional<Long> cents, Optional<String> text, Optional<Double> unitPrice, Optional<Size> size) {}
+
+    record Basket(
+            List<Sale> sales,
+            List<List<Integer>> numbers,
+            List<Optional<Instant>> times,
+            Optional<List<BigDecimal>> prices,
+            Optional<CityDay> place) {}
+
+    record Small(short id, float unitPrice) {}
+
+    record Keyed(
+            Set<Size> sizes,
+            Set<Optional<String>> texts,
+            Map<String, Integer> numbers,
+            Map<String, List<CityDay>> places) {}
+
     private final long seed = Long.getLong("seed", 1);
     private final int rounds = Integer.getInteger("rounds", Soak.size(15_000, 400));
     private final Random random = new Random(seed);
@@ -89,7 +124,19 @@ class PlainRecordsTest {
     private final ObjectMapper mapper = JsonSerde.newMapper();
 
     @ParameterizedTest
-    @ValueSource(classes = {Primitives.class, Boxes.class, Others.class, Named.class, Times.class, Inner.class})
+    @ValueSource(
+            classes = {
+                Primitives.class,
+                Boxes.class,
+                Others.class,
+                Named.class,
+                Times.class,
+                Inner.class,
+                Sale.class,
+                Maybe.class,
+                Basket.class,
+                Small.class
+            })
     void writtenBytesAreThoseOfJackson(Class<?> type) throws IOException {
         int flat = 0;
         for (int round = 0; round < rounds; round++) {
@@ -106,7 +153,19 @@ class PlainRecordsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Primitives.class, Boxes.class, Others.class, Named.class, Times.class, Nested.class})
+    @ValueSource(
+            classes = {
+                Primitives.class,
+                Boxes.class,
+                Others.class,
+                Named.class,
+                Times.class,
+                Nested.class,
+                Maybe.class,
+                Basket.class,
+                Small.class,
+                Keyed.class
+            })
     void valuesAndKeysAreReadAndRefusedAsByJackson(Class<?> type) {
         JsonSerde<?> quick = JsonSerde.of(type);
         JsonSerde<?> general = JsonSerde.of(type, mapper);
@@ -117,6 +176,66 @@ class PlainRecordsTest {
                     .as("key %s, -Dseed=%d", json, seed)
                     .isEqualTo(result(general.forKeys(), json));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Sale.class, Maybe.class, Basket.class, Small.class, Keyed.class})
+    void whatJacksonHasWrittenIsUsuallyReadWithoutIt(Class<?> type) {
+        int plain = 0;
+        for (int round = 0; round < rounds; round++) {
+            Object value = values.of(type);
+            byte[] json = (round % 2 == 0 ? mapper.writer() : mapper.writerWithDefaultPrettyPrinter())
+                    .writeValueAsBytes(value);
+            Object read = PlainRecordReader.of(type).read(json, 0, json.length);
+            if (read != null) {
+                assertThat(read)
+                        .as("%s, -Dseed=%d", value, seed)
+                        .isEqualTo(mapper.readValue(json, type))
+                        .hasToString(mapper.readValue(json, type).toString());
+                plain++;
+            }
+        }
+        assertThat(plain).isGreaterThan(rounds / 5);
+    }
+
+    @Test
+    void keysHaveTheBytesOfJackson() {
+        Serde<Basket> quick = JsonSerde.of(Basket.class).forKeys();
+        Serde<Basket> general = JsonSerde.of(Basket.class, mapper).forKeys();
+        for (int round = 0; round < rounds; round++) {
+            Basket key = (Basket) values.of(Basket.class);
+            assertThat(quick.serializer().serialize("t", key))
+                    .as("%s, -Dseed=%d", key, seed)
+                    .isEqualTo(general.serializer().serialize("t", key));
+        }
+    }
+
+    @Test
+    void aListWithRulesOfItsOwnIsWrittenByJackson() {
+        // The list is never serialized by Java.
+        @SuppressWarnings("serial")
+        class Joined extends ArrayList<String> {
+            @JsonValue
+            String text() {
+                return "joined";
+            }
+        }
+
+        record Tags(List<String> tags) {}
+
+        Tags tags = new Tags(new Joined());
+        assertThat(JsonSerde.of(Tags.class).serializer().serialize("t", tags))
+                .isEqualTo(mapper.writeValueAsBytes(tags));
+    }
+
+    @Test
+    void escapesExponentsAndOptionalsNeedNoParser() throws IOException {
+        var id = new UUID(1, 2);
+        String json = "{\n\t'id' : '" + id
+                + "' ,'cents':9223372036854775807\r\n,'text':'a\\'\\u00e9\\n','unitPrice':1.0E7 }\n";
+        assertThat(read(Maybe.class, json))
+                .isEqualTo(new Maybe(
+                        id, Optional.of(Long.MAX_VALUE), Optional.of("a\"é\n"), Optional.of(1e7), Optional.empty()));
     }
 
     @Test
@@ -218,11 +337,22 @@ class PlainRecordsTest {
 
         record Generic(Box<String> box) {}
 
+        record Counted(Map<Size, Long> counts) {}
+
+        record Hashed(Set<CityDay> places) {}
+
         record Annotated(Status status) {}
 
         record Formatted(@JsonFormat(pattern = "yyyyMMdd") LocalDate day) {}
 
-        for (Class<?> type : List.of(Recursive.class, Generic.class, Annotated.class, Formatted.class, Size.class)) {
+        for (Class<?> type : List.of(
+                Recursive.class,
+                Generic.class,
+                Counted.class,
+                Hashed.class,
+                Annotated.class,
+                Formatted.class,
+                Size.class)) {
             assertThat(PlainRecordReader.of(type)).isNull();
             assertThat(PlainRecordWriter.of(type)).isNull();
         }
@@ -264,7 +394,9 @@ class PlainRecordsTest {
     private String damaged(String json) {
         int at = random.nextInt(json.length() + 1);
         int end = Math.min(json.length(), values.oneOf(at, at + 1, json.length()));
-        return json.substring(0, at) + values.oneOf("", " ", ",", "}", "\"", "0", "\0") + json.substring(end);
+        return json.substring(0, at)
+                + values.oneOf("", " ", "\n", ",", "}", "\"", "\\", "0", "\0")
+                + json.substring(end);
     }
 
     private static Object read(Class<?> type, String json) throws IOException {

@@ -18,23 +18,47 @@ import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.time.Period;
 import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Creates scalars, records and lists, of which many have extreme values. */
+/** Creates scalars, records and containers, of which many have extreme values. */
 record RandomValues(Random random) {
     Object of(Type declared) {
-        if (declared instanceof ParameterizedType list) {
-            return Stream.generate(() -> of(list.getActualTypeArguments()[0]))
-                    .limit(random.nextInt(3))
-                    .toList();
+        if (declared instanceof ParameterizedType container) {
+            return container(
+                    container.getRawType(),
+                    List.of(container.getActualTypeArguments()).getLast());
         }
         Class<?> type = methodType((Class<?>) declared).wrap().returnType();
         if (type.isEnum()) {
             return oneOf(type.getEnumConstants());
         }
         return type.isRecord() ? record(type) : scalar(type.getSimpleName());
+    }
+
+    private Object container(Type type, Type content) {
+        if (type == Optional.class) {
+            return Optional.ofNullable(orNull(content));
+        }
+        List<Object> elements =
+                Stream.generate(() -> orNull(content)).limit(random.nextInt(3)).toList();
+        if (type == Map.class) {
+            Map<String, Object> map = new LinkedHashMap<>();
+            elements.forEach(element -> map.put(oneOf("b", "a", "é", text()), element));
+            return map;
+        }
+        return type == Set.class ? new LinkedHashSet<>(elements) : elements;
+    }
+
+    private Object orNull(Type declared) {
+        return random.nextInt(8) == 0 ? null : of(declared);
     }
 
     private Object record(Class<?> type) {

@@ -26,7 +26,7 @@ public final class InstantText {
         }
         int nanos = instant.getNano();
         LocalDateTime time = LocalDateTime.ofEpochSecond(instant.getEpochSecond(), 0, ZoneOffset.UTC);
-        char[] text = FORM.toCharArray();
+        byte[] text = FORM.getBytes(ISO_8859_1);
         put(time.getYear(), text, 4);
         put(time.getMonthValue(), text, 7);
         put(time.getDayOfMonth(), text, 10);
@@ -36,7 +36,7 @@ public final class InstantText {
         put(nanos, text, POINT + 10);
         int end = POINT + (nanos == 0 ? 0 : nanos % 1_000_000 == 0 ? 4 : nanos % 1_000 == 0 ? 7 : 10);
         text[end] = 'Z';
-        return new String(text, 0, end + 1);
+        return new String(text, 0, end + 1, ISO_8859_1);
     }
 
     /** Has the result of {@link LocalDate#toString}. */
@@ -44,16 +44,16 @@ public final class InstantText {
         if (date.getYear() < 0 || date.getYear() >= 10_000) {
             return date.toString();
         }
-        char[] text = DATE_FORM.toCharArray();
+        byte[] text = DATE_FORM.getBytes(ISO_8859_1);
         put(date.getYear(), text, 4);
         put(date.getMonthValue(), text, 7);
         put(date.getDayOfMonth(), text, 10);
-        return new String(text);
+        return new String(text, ISO_8859_1);
     }
 
-    private static void put(int number, char[] text, int end) {
+    private static void put(int number, byte[] text, int end) {
         for (int rest = number, at = end - 1; rest > 0; rest /= 10, at--) {
-            text[at] = (char) ('0' + rest % 10);
+            text[at] = (byte) ('0' + rest % 10);
         }
     }
 

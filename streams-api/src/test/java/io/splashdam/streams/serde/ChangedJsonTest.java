@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Compares the shortcuts of {@link JsonSerde#of(Class)} with Jackson's general code, which a given mapper uses. */
-class RecordReaderTest {
+/** Changes the JSON of random records, and compares {@link JsonSerde#of(Class)} with Jackson, which a given mapper uses. */
+class ChangedJsonTest {
     private static final String[] NAMES = {"x", "id", "ID", "old", "city", "name", "valid", "text"};
     private static final String[] VALUES =
             ("null true 0 -0 1.5 1e400 7.038531e-26 99999999999999999999 '' '1' 'NaN' '1d' '0x1p3'"
@@ -80,7 +80,13 @@ class RecordReaderTest {
                 Primitives.class,
                 Scalars.class,
                 Times.class,
-                Nested.class)) {
+                Nested.class,
+                PlainRecordsTest.Sale.class,
+                PlainRecordsTest.Boxes.class,
+                PlainRecordsTest.Maybe.class,
+                PlainRecordsTest.Small.class,
+                PlainRecordsTest.Keyed.class,
+                PlainRecordsTest.Basket.class)) {
             compare(type);
         }
     }
@@ -134,6 +140,9 @@ class RecordReaderTest {
             String name = random.nextInt(20) == 0 ? values.oneOf(NAMES) : field.getKey();
             parts.add('"' + name + '"' + values.oneOf(":", " : ") + changed(field.getValue()));
         });
+        if (parts.isEmpty()) {
+            return "{ }";
+        }
         int at = random.nextInt(parts.size());
         switch (random.nextInt(8)) {
             case 0 -> parts.remove(at);
