@@ -123,7 +123,7 @@ final class Comparison {
                 && acceptsBinary(Format.LONG, bytes, from, to)) {
             return true;
         }
-        boolean isString = JsonSyntax.stringEnd(bytes, from, to) == to;
+        boolean isString = size > 1 && bytes[from] == '"' && bytes[to - 1] == '"' && JsonPath.isJson(bytes, from, to);
         if (isOrdering()) {
             return isString ? acceptsJson(bytes, from, to) : text.test(bytes, from, to);
         }

@@ -3,6 +3,7 @@ package io.splashdam.console.filter;
 /** Compares numbers in JSON's notation digit by digit, so that none is rounded. A reusable view of their bytes. */
 final class Decimal {
     private static final long MAX_EXPONENT = Long.MAX_VALUE / 100;
+    private static final int INVALID = -1;
 
     private byte[] bytes = {};
     private int sign;
@@ -14,7 +15,7 @@ final class Decimal {
 
     /** Returns false if the bytes are not a number. */
     boolean wrap(byte[] text, int from, int to) {
-        if (JsonSyntax.numberEnd(text, from, to) != to) {
+        if (numberEnd(text, from, to) != to) {
             return false;
         }
         bytes = text;
@@ -31,6 +32,26 @@ final class Decimal {
         magnitude = (distance > 0 ? distance - 1 : distance) + exponent(digitsEnd + 1, to);
         sign = firstDigit < 0 ? 0 : text[from] == '-' ? -1 : 1;
         return true;
+    }
+
+    /** Also accepts leading zeros. */
+    private static int numberEnd(byte[] text, int from, int to) {
+        int at = endOfDigits(text, from < to && text[from] == '-' ? from + 1 : from, to);
+        if (at != INVALID && at < to && text[at] == '.') {
+            at = endOfDigits(text, at + 1, to);
+        }
+        if (at != INVALID && at + 1 < to && (text[at] == 'e' || text[at] == 'E')) {
+            at = endOfDigits(text, text[at + 1] == '-' || text[at + 1] == '+' ? at + 2 : at + 1, to);
+        }
+        return at;
+    }
+
+    private static int endOfDigits(byte[] text, int from, int to) {
+        int at = from;
+        while (at < to && text[at] >= '0' && text[at] <= '9') {
+            at++;
+        }
+        return at == from ? INVALID : at;
     }
 
     private long exponent(int from, int to) {

@@ -40,7 +40,7 @@ public enum Format {
         if (!isText(bytes, from, to)) {
             return HEX;
         }
-        return JsonSyntax.isValid(bytes, from, to) ? JSON : TEXT;
+        return JsonPath.isJson(bytes, from, to) ? JSON : TEXT;
     }
 
     /** Returns the format if the bytes are a binary number. No text begins with the first byte of a small integer. */
@@ -60,7 +60,7 @@ public enum Format {
     static boolean isText(byte[] bytes, int from, int to) {
         for (int at = from; at < to; ) {
             int character = Utf8.decode(bytes, at, to);
-            if (character < ' ' && !JsonSyntax.isSpace(character)) {
+            if (character < ' ' && "\n\r\t".indexOf(character) < 0) {
                 return false;
             }
             at += Utf8.size(character);
@@ -105,7 +105,7 @@ public enum Format {
                             .putDouble(Double.parseDouble(text))
                             .array();
             };
-            return this != JSON || JsonSyntax.isValid(bytes, 0, bytes.length) ? bytes : null;
+            return this != JSON || JsonPath.isJson(bytes, 0, bytes.length) ? bytes : null;
         } catch (IllegalArgumentException e) {
             return null;
         }

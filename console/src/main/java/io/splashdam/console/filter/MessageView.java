@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the conditions of a filter access to the current record. */
 final class MessageView {
-    /** Limits a request to some seconds. Each condition scans a nested value once for each level around it. */
+    /** Limits a request to some seconds. Each condition scans the JSON, and a selected array once for each level in it. */
     private static final long MAX_SCANNED_BYTES = 1L << 30;
 
     private static final byte[] DECODED_KEY = "{\"key\":".getBytes(UTF_8);
@@ -58,7 +58,7 @@ final class MessageView {
                 return false;
             }
             if (isJson == null) {
-                isJson = JsonSyntax.isValid(bytes, from, from + size);
+                isJson = JsonPath.isJson(bytes, from, from + size);
             }
             return isJson && path.anyMatch(bytes, from, from + size, predicate);
         }

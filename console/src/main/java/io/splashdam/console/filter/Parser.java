@@ -64,7 +64,7 @@ final class Parser {
         if (tokens.hasMore()) {
             throw tokens.error("a column such as customer.name");
         }
-        return new JsonPath(steps, unescaper, message::onScan);
+        return new JsonPath(steps, message::onScan);
     }
 
     private BooleanSupplier any(int depth) {
@@ -159,7 +159,7 @@ final class Parser {
         if (steps.isEmpty()) {
             return () -> part.get().matches(comparison);
         }
-        var path = new JsonPath(steps, unescaper, message::onScan);
+        var path = new JsonPath(steps, message::onScan);
         BytesPredicate accepted = comparison::acceptsJson;
         return () -> part.get().hasField(path, accepted)
                 || (comparison.acceptsNull() && !part.get().hasField(path, (bytes, from, to) -> true));

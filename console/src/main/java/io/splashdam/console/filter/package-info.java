@@ -1,7 +1,6 @@
 /**
- * Implements the language that selects messages. A filter works on the bytes of a batch in linear time, and allocates no
- * memory for a record, because garbage collections would delay the broker's clients. It reuses buffers, so it belongs
- * to one thread.
+ * Implements the language that selects messages. A filter works on the bytes of a batch in linear time. Only a condition on
+ * JSON allocates memory, for Jackson's parser. A filter reuses buffers, so it belongs to one thread.
  */
 @NullMarked
 package io.splashdam.console.filter;

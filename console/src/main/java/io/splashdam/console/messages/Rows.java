@@ -135,7 +135,7 @@ final class Rows {
                 parser.skipChildren();
             }
         } catch (JacksonException e) {
-            // Jackson is stricter than the filter. Without columns, the table shows whole values.
+            // Without columns, the table shows whole values.
             return List.of();
         }
         return fields.stream().distinct().limit(SUGGESTED_COLUMNS).toList();

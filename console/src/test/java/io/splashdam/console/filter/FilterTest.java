@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FilterTest {
     private static final String ORDER = """
@@ -123,6 +124,20 @@ class FilterTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "01", "{\"a\":1,}", "{\"a\":1} 2", "\"\\x\"", "\"a", "[\"\t\"]", "tru"})
+    void invalidJsonIsText(String text) {
+        assertThat(Format.JSON.parse(text)).isNull();
+    }
+
+    @Test
+    void aFieldIsComparedWithoutTheBytesAroundIt() {
+        RecordView record = record(" {\"\\u0061\" : [ 1 , true , \"é\" , {\"b\":2} , [3]] ,\"c\":-0.5e1} ");
+
+        assertThat(new Columns(List.of("a", "a[1]", "a[3].b", "c")).of(record))
+                .containsExactly("1, true, é, {\"b\":2}, 3", "true", "2", "-0.5e1");
+    }
+
     @Test
     void numbersCompareLikeBigDecimal() {
         List<String> numbers = Stream.of(
@@ -140,8 +155,8 @@ class FilterTest {
     }
 
     @Test
-    void recordsAreTestedWithoutAllocating() {
-        Filter filter = filter("value.lines.count > 9 or value.city = Oslo or value.id = null or sofa or offset = 5");
+    void textsAndOffsetsAreTestedWithoutAllocating() {
+        Filter filter = filter("key = o-8 or header.void = 1 or sofa or offset = 5");
         RecordView record = record(ORDER);
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         filter.matches(0, record);
@@ -208,8 +223,8 @@ class FilterTest {
     @Test
     @Tag("soak")
     void theWorkOnANestedValueIsLimited() {
-        RecordView nested = record("[".repeat(199) + "1".repeat(10_000_000) + "]".repeat(199));
-        assertThatThrownBy(() -> filter("value.a=1 or ".repeat(70) + "x").matches(0, nested))
+        RecordView nested = record("[".repeat(199) + "1,".repeat(5_000_000) + "1" + "]".repeat(199));
+        assertThatThrownBy(() -> filter("value[0]=2 or ".repeat(70) + "x").matches(0, nested))
                 .hasMessageContaining("use fewer");
     }
 }
