@@ -203,7 +203,7 @@ final class PlainJsonCursor {
 
     private boolean nextWord() {
         valueAt = at;
-        while (at < end && bytes[at] != ',' && bytes[at] != '}' && bytes[at] != ']' && !isSpace(bytes[at])) {
+        while (at < end && bytes[at] > ' ' && bytes[at] != ',' && bytes[at] != '}' && bytes[at] != ']') {
             at++;
         }
         valueEnd = at;

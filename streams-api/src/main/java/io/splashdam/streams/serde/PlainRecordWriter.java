@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.splashdam.state.ByteSink;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -24,6 +25,9 @@ import tools.jackson.databind.ser.bean.BeanSerializerBase;
  * leaves the record to that mapper. Thread-safe.
  */
 final class PlainRecordWriter {
+    /** {@link ByteSink} copies from an array of this length without a call. */
+    private static final int PADDING_BYTES = 16;
+
     private static final ClassValue<Optional<PlainRecordWriter>> WRITERS = new ClassValue<>() {
         @Override
         protected Optional<PlainRecordWriter> computeValue(Class<?> type) {
@@ -38,7 +42,7 @@ final class PlainRecordWriter {
 
     private final Component[] components;
 
-    /** @param start the separator, the name and the colon */
+    /** @param start the separator, the name and the colon, which are followed by padding */
     // Components are never compared.
     @SuppressWarnings("ArrayRecordComponent")
     private record Component(byte[] start, BeanPropertyWriter accessor, PlainValueWriter value) {}
@@ -76,7 +80,8 @@ final class PlainRecordWriter {
                 return null;
             }
             String start = (components.isEmpty() ? "{\"" : ",\"") + accessor.getName() + "\":";
-            components.add(new Component(start.getBytes(UTF_8), accessor, value));
+            byte[] bytes = start.getBytes(UTF_8);
+            components.add(new Component(Arrays.copyOf(bytes, bytes.length + PADDING_BYTES), accessor, value));
         }
         return components.isEmpty() ? null : new PlainRecordWriter(components);
     }
@@ -100,7 +105,7 @@ final class PlainRecordWriter {
 
     private static boolean write(
             Component component, Object record, UnaryOperator<BigDecimal> decimals, ByteSink into) {
-        into.write(component.start, 0, component.start.length);
+        into.write(component.start, 0, component.start.length - PADDING_BYTES);
         try {
             return component.value.write(component.accessor.get(record), decimals, into);
         } catch (Exception e) {

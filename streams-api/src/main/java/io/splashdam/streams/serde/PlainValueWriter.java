@@ -54,11 +54,15 @@ interface PlainValueWriter {
 
     /** The casts leave an element of another class than the declared one to Jackson. */
     private static @Nullable PlainValueWriter ofScalar(Class<?> type) {
-        if (type == String.class || type == UUID.class) {
-            return (text, _, into) -> writeQuoted(type.cast(text).toString(), into);
+        if (type == String.class) {
+            return (text, _, into) -> writeQuoted((String) text, into);
+        } else if (type == UUID.class) {
+            return (id, _, into) -> writeQuoted(((UUID) id).toString(), into);
         } else if (JacksonAnnotations.isPlainEnum(type)) {
             return (constant, _, into) -> writeQuoted(((Enum<?>) type.cast(constant)).name(), into);
-        } else if (type == Long.class || type == Integer.class || type == Short.class || type == Boolean.class) {
+        } else if (type == Long.class) {
+            return (number, _, into) -> writeUnquoted(Long.toString((Long) number), into);
+        } else if (type == Integer.class || type == Short.class || type == Boolean.class) {
             return (value, _, into) -> writeUnquoted(type.cast(value).toString(), into);
         } else if (type == Double.class || type == Float.class) {
             return (number, _, into) -> Double.isFinite(((Number) type.cast(number)).doubleValue())
