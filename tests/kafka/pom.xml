@@ -133,6 +133,7 @@
                     <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId><version>${kafka.tools.version}</version></artifactItem>
                     <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.tools.version}</version></artifactItem>
                     <artifactItem><groupId>commons-validator</groupId><artifactId>commons-validator</artifactId><version>1.11.0</version></artifactItem>
+                    <!-- The next three have the versions against which Kafka's jars are compiled. -->
                     <artifactItem><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version></artifactItem>
                     <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version></artifactItem>
                     <artifactItem><groupId>com.typesafe.scala-logging</groupId><artifactId>scala-logging_2.13</artifactId><version>3.9.6</version></artifactItem>

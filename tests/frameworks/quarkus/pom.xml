@@ -12,7 +12,8 @@
     <maven.compiler.target>25</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.install.skip>true</maven.install.skip>
-    <quarkus.version>3.33.2</quarkus.version>
+    <!-- The newest version for which quarkus-kafka-streams is published. -->
+    <quarkus.version>3.34.3</quarkus.version>
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
   <dependencyManagement>

@@ -14,7 +14,7 @@ public enum Peer {
             "Flink",
             "org.apache.flink:flink-clients:" + Peer.FLINK_VERSION,
             "org.apache.flink:flink-connector-base:" + Peer.FLINK_VERSION,
-            "org.apache.flink:flink-connector-kafka:5.0.0-2.2"),
+            "org.apache.flink:flink-connector-kafka:5.1.0-2.3"),
 
     /** Needs no connector for Kafka, and can therefore be the latest version. */
     FLINK_WITH_FILES(
@@ -42,7 +42,7 @@ public enum Peer {
     private static final String KAFKA_VERSION = "4.4.0";
 
     /** The newest version for which the connector is published. */
-    private static final String FLINK_VERSION = "2.2.1";
+    private static final String FLINK_VERSION = "2.3.0";
 
     private final String title;
     private final List<String> coordinates;

@@ -42,8 +42,8 @@ class PerformancePageTest {
                                         commits.iterator().next(),
                                         streams.run().startedAt(),
                                         new Wording(streams).machine()),
-                "streams", newAndWarm(streams, Peer.KAFKA_STREAMS),
-                "flink", newAndWarm(read("flink"), Peer.FLINK),
+                "streams", newAndWarm(streams),
+                "flink", newAndWarm(read("flink")),
                 "variations", variations(read("variations")),
                 "report", brokers(read("report")),
                 "summary", summary(read("report")));
@@ -123,9 +123,10 @@ class PerformancePageTest {
                         new Wording(report).machine());
     }
 
-    private static String newAndWarm(Report report, Peer peer) {
-        var table =
-                table(report, "workload", "JVM", "Splashdam, orders/s", peer.title(), "ratio", "CPU time", "memory");
+    private static String newAndWarm(Report report) {
+        // The settings begin with the version that was measured, which can be older than that of the build.
+        String peer = report.results().getFirst().other().settings().replaceFirst(",.*", "");
+        var table = table(report, "workload", "JVM", "Splashdam, orders/s", peer, "ratio", "CPU time", "memory");
         for (Result result : report.results()) {
             String state = Notes.isStillWarming(result) ? "not yet warm" : "warm";
             table.append(row(
