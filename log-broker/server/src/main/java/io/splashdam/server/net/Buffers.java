@@ -9,8 +9,8 @@ public final class Buffers {
     /** Netty's chunk size is the page size shifted left by this order: 8 KiB &lt;&lt; 9 = 4 MiB. */
     private static final int CHUNK_ORDER = 9;
 
-    // It is not faster than Netty's default, the adaptive allocator (BuffersBenchmark). But that one does not count the
-    // memory that buffers hold, by which tests find leaks. There are only direct arenas: records never use the heap.
+    // Netty's default, the adaptive allocator, does not pool large buffers if the heap is as small as a broker's
+    // (BuffersBenchmark). There are only direct arenas: records never use the heap.
     private static final PooledByteBufAllocator POOL = new PooledByteBufAllocator(
             true,
             0,
