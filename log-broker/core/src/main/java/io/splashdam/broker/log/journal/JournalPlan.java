@@ -11,8 +11,8 @@ import java.util.Map;
  * Decides which batches of a group are written to the journal entry, and which the entry only refers to. Does no I/O.
  *
  * <p>Inline batches are written twice, but only the journal must be forced. A reference avoids the second write, but
- * the segment must be forced as well. Above a certain size per log and group, a reference writes less; see "Tried
- * and rejected" in docs/internals/performance-notes.md. Two rules take precedence:
+ * the segment must be forced as well. Above a certain size per log and group, a reference writes less; see
+ * docs/internals/design/journal.md. Two rules take precedence:
  * <ul>
  * <li>Batches of topics with {@code durability=os} are inline, because earlier batches in their segment need not be on
  * the disk. They are in the journal only as part of a transaction.
