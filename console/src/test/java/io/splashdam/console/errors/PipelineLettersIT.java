@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.process.FreePorts;
 import io.splashdam.broker.process.KafkaProcess;
 import io.splashdam.connect.file.DataFiles;
 import io.splashdam.connect.format.CsvLines;
+import io.splashdam.connect.http.HttpSink;
 import io.splashdam.console.Api;
 import io.splashdam.console.Browser;
 import io.splashdam.pipeline.PausedPart;
@@ -28,6 +30,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +40,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -165,6 +171,84 @@ class PipelineLettersIT {
                             pipeline.rollback(temp.resolve("repaired")).toString())
                     .doesNotContain("write letters"));
             assertThat(sumAfterRun(program)).isEqualTo(65L);
+        }
+    }
+
+    @Test
+    void aRollbackReopensTheLetterThatASinkHasWrittenLaterForAnEarlierResult() throws Exception {
+        Path orders = Files.writeString(temp.resolve("orders.csv"), "id,shop,cents\n1,a,100\n");
+        Path savepoint = temp.resolve("savepoint");
+        List<String> received = new CopyOnWriteArrayList<>();
+        HttpServer server = refusingRefunds(received);
+        URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        Supplier<PipelineBuilder> withoutSink = () -> Pipeline.builder("shop")
+                .set("state.dir", temp.resolve("state"))
+                .source("orders", DataFiles.feed(orders).as(CsvLines.of("id")))
+                .application(
+                        "amounts",
+                        builder -> builder.withTypes(Order.class).stream("orders", Consumed.of(Order.class))
+                                .mapValues(order -> String.valueOf(order.cents()))
+                                .to("amounts"));
+        PipelineBuilder program = withoutSink
+                .get()
+                .sink("hook", "amounts", HttpSink.single(url))
+                .set("sink.hook.errors.tolerance", "all")
+                .set("sink.hook.errors.dead.letter.queue.topic.name", LETTERS);
+        try (Splashdam log = Splashdam.inMemory()) {
+            var api = new Api(log.console(0));
+            run(program, log);
+            Files.writeString(orders, "2,a,-30\n", StandardOpenOption.APPEND);
+            run(withoutSink.get(), log);
+            whileStopped(program, log, pipeline -> pipeline.savepoint(savepoint));
+            Files.writeString(orders, "3,a,-5\n", StandardOpenOption.APPEND);
+            run(program, log);
+            isCorrected = true;
+            api.post("errors/" + LETTERS + "/replay", ErrorsIT.select(api, 2)).json();
+
+            // The later result is calculated again, and a repeated rollback finds the letter open.
+            assertThat(whileStopped(program, log, pipeline -> pipeline.rollback(savepoint)))
+                    .contains("write letters", "1 dead letters");
+            assertThat(whileStopped(program, log, pipeline -> pipeline.rollback(savepoint)))
+                    .doesNotContain("write letters");
+            api.post("errors/" + LETTERS + "/replay", ErrorsIT.select(api, 1)).json();
+            run(program, log);
+            assertThat(received).containsExactlyInAnyOrder("100", "-30", "-5");
+
+            whileStopped(program, log, pipeline -> pipeline.savepoint(temp.resolve("repaired")));
+            Files.writeString(orders, "4,a,7\n", StandardOpenOption.APPEND);
+            run(program, log);
+            assertThat(whileStopped(program, log, pipeline -> pipeline.rollback(temp.resolve("repaired"))))
+                    .doesNotContain("write letters");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private HttpServer refusingRefunds(List<String> received) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+                boolean isAccepted = isCorrected || !body.startsWith("-");
+                if (isAccepted) {
+                    received.add(body);
+                }
+                exchange.sendResponseHeaders(isAccepted ? 200 : 400, -1);
+            }
+        });
+        server.start();
+        return server;
+    }
+
+    private static void run(PipelineBuilder program, Splashdam log) throws InterruptedException {
+        try (Pipeline pipeline = program.build(Embedded.on(log))) {
+            pipeline.run();
+        }
+    }
+
+    private static String whileStopped(PipelineBuilder program, Splashdam log, Function<Pipeline, ?> command) {
+        try (Pipeline pipeline = program.build(Embedded.on(log))) {
+            return command.apply(pipeline).toString();
         }
     }
 

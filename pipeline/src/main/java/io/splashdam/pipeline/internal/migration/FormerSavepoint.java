@@ -4,7 +4,7 @@ import io.splashdam.streams.engine.log.CompactedTopic;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Converts the manifest of a savepoint of format 1 or 2 while it is read. The savepoint itself never changes. */
+/** Converts the manifest of a savepoint of format 1 or 2 while it is read. One of format 3 only lacks the ends of the dead letters. The savepoint itself never changes. */
 public final class FormerSavepoint {
     private FormerSavepoint() {}
 

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lists the content of an {@link Archive}. It is stored as JSON, so the names are part of the format.
  *
- * @param topicIds of the inputs and the outputs
+ * @param topicIds of the inputs, the outputs and the dead letters
  * @param provenance what the results of each application come from
  * @param letters the {@link OpenLetters}, by their topics
+ * @param letterEnds the end offsets of these topics. Null before format 4
  */
 record Manifest(
         long timeMs,
@@ -23,7 +24,8 @@ record Manifest(
         Map<String, Output> outputs,
         Map<String, String> topicIds,
         Map<String, Provenance> provenance,
-        Map<String, RecordFile> letters) {
+        Map<String, RecordFile> letters,
+        @Nullable Map<String, List<Long>> letterEnds) {
     /**
      * @param definitions the entries of the store definitions
      * @param topics the changelogs, and the unread parts of the repartition topics

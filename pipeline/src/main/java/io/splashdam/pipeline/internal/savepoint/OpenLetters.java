@@ -11,9 +11,10 @@ import io.splashdam.pipeline.internal.runtime.LetterTopics;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -33,19 +34,21 @@ final class OpenLetters {
         this.letters = StoredApplication.letters(cluster.logClient(), internalTopics);
     }
 
-    /** Saves the letters of steps, and those that a replay appends to one of the outputs. Returns the files by their topics. */
-    Map<String, Manifest.RecordFile> save(PartGraph graph, Set<String> outputs) {
-        Map<String, Manifest.RecordFile> files = new TreeMap<>();
+    /** Adds the letters of steps to a manifest, and those that a replay appends to one of the outputs. */
+    void save(PartGraph graph, Set<String> outputs, Manifest manifest) {
         for (String topic : topicsOf(graph)) {
             var handled = new HandledLetters(cluster, graph.id(), topic);
+            List<Long> ends = cluster.ends(topic);
             Manifest.RecordFile file = copier.archive()
-                    .write(saved -> copier.read(topic, _ -> 0, cluster.ends(topic), (partition, offset, row) -> {
+                    .write(saved -> copier.read(topic, _ -> 0, ends, (partition, offset, row) -> {
                         if ((letters.canReturn(row.headers()) || isReplayedTo(outputs, row))
                                 && !handled.contains(partition, offset)) {
                             saved.accept(partition, offset, row);
                         }
                     }));
-            files.put(topic, file);
+            manifest.letters().put(topic, file);
+            Objects.requireNonNull(manifest.letterEnds()).put(topic, ends);
+            manifest.topicIds().put(topic, cluster.logClient().topicId(topic));
         }
         // This follows the reading of the ledger, so a letter that is replayed meanwhile is either saved or found here.
         if (letters.areWaiting()) {
@@ -54,10 +57,9 @@ final class OpenLetters {
                     "replayed dead letters wait for an application of " + graph.id()
                             + "; run it until it has processed them, and repeat the command");
         }
-        return files;
     }
 
-    private Set<String> topicsOf(PartGraph graph) {
+    Set<String> topicsOf(PartGraph graph) {
         Set<String> topics = new TreeSet<>(LetterTopics.deadLetterTopics(graph));
         graph.parts(Part::isApplication)
                 .forEach(part -> topics.addAll(cluster.application(part.id()).letterTopics()));

@@ -155,8 +155,8 @@ final class Rescale {
                             new Manifest.Internal(
                                     old.with(new TopicDefinition(name, move.partitions(), Map.of())), records));
         }
-        archive.complete(
-                new Manifest(System.currentTimeMillis(), Map.of(id, saved), Map.of(), Map.of(), Map.of(), Map.of()));
+        archive.complete(new Manifest(
+                System.currentTimeMillis(), Map.of(id, saved), Map.of(), Map.of(), Map.of(), Map.of(), Map.of()));
     }
 
     private void install(String id, Stopped stopped) {

@@ -73,6 +73,8 @@ final class Rollback {
     /** The saved dead letters that are written again, by their topics. */
     private final Map<String, Manifest.RecordFile> reopened = new TreeMap<>();
 
+    private final List<LaterLetters> laterLetters = new ArrayList<>();
+
     /** The sinks whose targets can keep results of the undone version. */
     private final Set<String> uncorrected = new TreeSet<>();
 
@@ -132,6 +134,7 @@ final class Rollback {
                 });
         manifest.outputs().forEach(this::planOutput);
         manifest.letters().forEach(this::planLetters);
+        planLaterLetters();
         var owners = new TopicOwners(cluster, graph, journal);
         applications.forEach(
                 part -> planApplication(part, owners.internalTopics(part).own()));
@@ -202,9 +205,30 @@ final class Rollback {
         long count = letters.count(saved, changed.keySet());
         if (count > 0) {
             reopened.put(topic, saved);
-            report.step("write letters", topic, count + " dead letters were open at the savepoint, and are open again");
-            report.note("replays since the savepoint are undone, so replay the open dead letters of " + topic);
+            reportLetters(topic, count + " dead letters were open at the savepoint");
         }
+    }
+
+    private void planLaterLetters() {
+        Map<String, List<Long>> savedEnds = manifest.letterEnds();
+        Map<String, Manifest.Output> undone = new HashMap<>(changed);
+        undone.keySet().removeIf(topic -> !isSameTopic(topic));
+        if (savedEnds == null || undone.isEmpty()) {
+            return;
+        }
+        for (String topic : letters.topicsOf(graph)) {
+            List<Long> ends = isSameTopic(topic) ? savedEnds.getOrDefault(topic, List.of()) : List.of();
+            var later = new LaterLetters(copier, graph.id(), topic, ends, undone);
+            if (later.count() > 0) {
+                laterLetters.add(later);
+                reportLetters(topic, later.count() + " dead letters of sinks have results from before the savepoint");
+            }
+        }
+    }
+
+    private void reportLetters(String topic, String which) {
+        report.step("write letters", topic, which + ", and are open again");
+        report.note("replays since the savepoint are undone, so replay the open dead letters of " + topic);
     }
 
     /** A rollback to another savepoint can have withdrawn records without changing the end offsets. */
@@ -350,6 +374,7 @@ final class Rollback {
         });
         // The letters name the new topics, and precede the corrections of their own topic.
         reopened.forEach((topic, saved) -> letters.restore(topic, saved, changed.keySet()));
+        laterLetters.forEach(LaterLetters::reopen);
         Map<String, List<Long>> copies = new HashMap<>();
         changed.forEach((topic, output) -> {
             List<Long> undoneEnds = cluster.ends(topic);

@@ -46,6 +46,7 @@ final class Savepoint {
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
+            new TreeMap<>(),
             new TreeMap<>());
     private final Report report = new Report();
 
@@ -96,8 +97,8 @@ final class Savepoint {
             save(part, found);
             internal.addAll(found.own());
         }
-        new OpenLetters(copier, internal).save(graph, outputs).forEach((topic, file) -> {
-            manifest.letters().put(topic, file);
+        new OpenLetters(copier, internal).save(graph, outputs, manifest);
+        manifest.letters().forEach((topic, file) -> {
             if (file.records() > 0) {
                 report.step("save letters", topic, file.records() + " open dead letters");
             }
