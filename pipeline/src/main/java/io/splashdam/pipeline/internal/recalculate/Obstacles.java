@@ -71,6 +71,9 @@ final class Obstacles {
     }
 
     private void checkSource(Part source) {
+        restarts.newColumn(source)
+                .flatMap(column -> plan.rereads().obstacleOf(source, column))
+                .ifPresent(found::add);
         for (String topic : source.outputs()) {
             if (plan.emptiesItsTopics(source) && cluster.logClient().hasRecords(topic)) {
                 String repeated = plan.effects().hasBoundaryIn(topic) ? "; these results would be sent again" : "";

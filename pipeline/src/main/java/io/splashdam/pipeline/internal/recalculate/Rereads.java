@@ -121,6 +121,22 @@ final class Rereads {
                 .toList();
     }
 
+    /** Returns the obstacle of a source that reads its table again for a new column, although the user has not asked for that. */
+    Optional<Obstacle> obstacleOf(Part source, Restarts.NewColumn column) {
+        Optional<String> left = Optional.ofNullable(comparisons.get(source)).flatMap(column.rows()::after);
+        if (left.isPresent()) {
+            String reason = "some of its rows have no column for " + left.get() + ", and its table cannot supply it;"
+                    + " declare the field as an Optional, or add @JsonAlias if its column has another name";
+            return Optional.of(new Obstacle(source.toString(), reason, false));
+        }
+        String reason = "it has to read its table again for " + column.field()
+                + ", so the present rows would apply to all earlier events";
+        return Optional.of(new Obstacle(source.toString(), reason, true))
+                .filter(_ -> review.inputKinds()
+                        .rows()
+                        .contains(column.rows().topic().name()));
+    }
+
     String describe(Part source) {
         OriginComparison comparison = comparisons.get(source);
         return comparison == null ? review.input(source).orElseThrow().input() : comparison.describe();

@@ -6,6 +6,8 @@ import io.splashdam.pipeline.connector.SinkConnector;
 import io.splashdam.pipeline.internal.graph.Part;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.provenance.Cause;
+import io.splashdam.pipeline.internal.reread.InputTopic;
+import io.splashdam.pipeline.internal.reread.MissingColumns;
 import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.streams.engine.log.LogClient;
 import java.io.IOException;
@@ -23,7 +25,8 @@ import java.util.stream.Stream;
  *
  * <p>There are two rules. If a part starts again, so do the readers of its topics, and the other writers of an application's
  * topics. If such a part reads a topic that has lost records, the applications and mirrors that write this topic start again too.
- * Any other source starts again only if the user names it.
+ * So does the source of a database whose stored rows lack a column that an application needs. Any other source starts again only if the
+ * user names it.
  */
 final class Restarts {
 
@@ -35,13 +38,49 @@ final class Restarts {
     private final Set<String> renewed = new TreeSet<>();
     private final Map<Part, Replacement> targets = new HashMap<>();
 
+    /** The sources that start again only because of a new column. */
+    private final Map<Part, NewColumn> newColumns = new HashMap<>();
+
+    /** @param field names the field that needs the column */
+    record NewColumn(String field, MissingColumns rows) {}
+
     /** @param first the parts that have a reason of their own to start again */
     Restarts(Review review, StoredPipeline pipeline, List<Part> first) {
         this.review = review;
         this.pipeline = pipeline;
         this.cluster = pipeline.cluster();
         first.forEach(this::restart);
+        review.graph().parts(Part::isSource).forEach(this::restartForNewColumn);
         emptyDeadLetters();
+    }
+
+    private void restartForNewColumn(Part source) {
+        if (contains(source) || review.input(source).isEmpty()) {
+            return;
+        }
+        InputTopic topic = pipeline.topicOf(source);
+        List<PipelineApplication> readers = review.graph().applications().stream()
+                .filter(each -> each.inputs().contains(topic.name()))
+                .toList();
+        if (readers.stream().noneMatch(this::contains) || cluster.logClient().partitionCount(topic.name()) <= 0) {
+            return;
+        }
+        var rows = new MissingColumns(
+                topic,
+                review.input(source).orElseThrow(),
+                readers.stream()
+                        .filter(this::contains)
+                        .flatMap(each -> each.outline().valueReadersOf(topic.name()).stream())
+                        .toList());
+        rows.inOldestRows().ifPresent(field -> {
+            newColumns.put(source, new NewColumn(field, rows));
+            restart(source);
+        });
+    }
+
+    /** Returns why a source starts again that the user has not named, if that is a new column. */
+    Optional<NewColumn> newColumn(Part source) {
+        return Optional.ofNullable(newColumns.get(source));
     }
 
     boolean contains(Part part) {

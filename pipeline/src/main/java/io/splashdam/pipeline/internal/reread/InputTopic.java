@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Reads a topic that sources write. Its history begins at offset 0, or where the last {@link TopicRewrite} or move has put it. It
@@ -89,6 +92,26 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
         return found.stream().findFirst();
     }
 
+    /** Returns the oldest record that a test selects in each partition of the history. */
+    List<SourceRecord> firstOfEachPartition(Predicate<SourceRecord> isSelected) {
+        List<Long> start = historyStart();
+        List<Long> ends = cluster.ends(name);
+        Map<Integer, SourceRecord> found = new TreeMap<>();
+        for (int number = 0; number < ends.size(); number++) {
+            int only = number;
+            List<Long> endOfOne = IntStream.rangeClosed(0, only)
+                    .mapToObj(each -> each == only ? ends.get(only) : 0L)
+                    .toList();
+            RecordReceiver receiver = (_, record) -> {
+                if (isSelected.test(record)) {
+                    found.putIfAbsent(only, record);
+                }
+            };
+            read(start, endOfOne, receiver, () -> found.containsKey(only));
+        }
+        return List.copyOf(found.values());
+    }
+
     /** Returns the number of rows of a table that have been changed or deleted. Needs heap for each row. */
     public int changedRows() {
         Map<Long, Long> firstVersions = new HashMap<>();
@@ -105,12 +128,17 @@ public record InputTopic(Cluster cluster, String pipelineId, String name) {
 
     /** Reads each partition between two offsets. A missing start stands for the beginning. */
     void read(List<Long> from, List<Long> ends, RecordReceiver receiver) {
+        read(from, ends, receiver, () -> false);
+    }
+
+    private void read(List<Long> from, List<Long> ends, RecordReceiver receiver, BooleanSupplier isDone) {
         AdoptedRecords adopted = adopted();
         new TopicScan(cluster.logClient(), name)
                 .read(
                         partition -> partition < from.size() ? from.get(partition) : 0,
                         ends,
                         (partition, offset, row) ->
-                                receiver.accept(offset, adopted.marked(TopicHistory.recordOf(partition, row), offset)));
+                                receiver.accept(offset, adopted.marked(TopicHistory.recordOf(partition, row), offset)),
+                        isDone);
     }
 }

@@ -54,6 +54,8 @@ public final class OriginComparison {
     /** Null until the first record of the origin has been read. */
     private @Nullable SameRecords same;
 
+    private @Nullable SourceRecord firstPresent;
+
     private long replaced;
     private long gone;
     private long others;
@@ -80,6 +82,7 @@ public final class OriginComparison {
             return;
         }
         if (same == null) {
+            firstPresent = record;
             same = topic.first(stored -> stored.value() != null && isSelected(stored))
                     .map(stored -> SameRecords.inColumnsOf(stored, record))
                     .orElse(SameRecords.EQUAL);
@@ -133,6 +136,11 @@ public final class OriginComparison {
                 .filter(file -> !file.getValue())
                 .map(Map.Entry::getKey)
                 .min(Comparator.naturalOrder());
+    }
+
+    /** Returns the first record with a value that the origin has now. */
+    Optional<SourceRecord> firstPresent() {
+        return Optional.ofNullable(firstPresent);
     }
 
     /** Returns which records have the same content. */

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.pipeline;
 
 import io.splashdam.state.ByteSink;
 import io.splashdam.streams.engine.dsl.TaggedCodec;
+import io.splashdam.streams.engine.metrics.ExpectedField;
 import io.splashdam.streams.engine.serde.Codec;
 import io.splashdam.streams.engine.serde.Codecs;
 import io.splashdam.streams.engine.serde.JsonClass;
@@ -11,6 +12,7 @@ import io.splashdam.streams.engine.values.SealedJson;
 import io.splashdam.streams.engine.values.SealedTypes;
 import io.splashdam.streams.serde.JsonSerde;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.serialization.Serde;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.json.JsonFactory;
@@ -83,6 +85,11 @@ public final class SerdeFormat {
     /** Returns the object for some bytes. Throws an unchecked exception if they have another format. */
     public Object read(byte[] bytes) {
         return codec.deserialize(bytes, 0, bytes.length);
+    }
+
+    /** Names a field, as in {@code Order.city}, that a reader with this format needs, and for which a row with fixed columns has none. */
+    public Optional<String> missingColumn(byte[] row) {
+        return Optional.ofNullable(codec.missingColumn(row, 0, row.length)).map(ExpectedField::label);
     }
 
     /** Appends the part of a value that a reader with this format sees: the fields of its class, or else all bytes. */

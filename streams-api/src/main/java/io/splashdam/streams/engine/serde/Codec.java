@@ -175,4 +175,17 @@ public interface Codec<T> {
 
     /** Sets the headers for the following calls. Null means that there is no current record. */
     default void setHeaders(@Nullable Headers headers) {}
+
+    /** Returns a field of the class that is no {@code Optional}, and that a row with fixed columns lacks. Returns null if there is none. */
+    default @Nullable ExpectedField missingColumn(byte[] bytes, int at, int length) {
+        JsonClass row = format().jsonClass();
+        if (row == null || !readsJson()) {
+            return null;
+        }
+        return expectedFields(bytes, at, length).stream()
+                .filter(field ->
+                        row.type().isAssignableFrom(field.owner()) && !field.isPresent() && !field.isOptional())
+                .findFirst()
+                .orElse(null);
+    }
 }

@@ -7,8 +7,8 @@ import io.splashdam.streams.engine.operator.OperatorFailure;
 import io.splashdam.streams.engine.operator.Origin;
 import io.splashdam.streams.engine.operator.Row;
 import io.splashdam.streams.engine.operator.UnreadableRecord;
+import io.splashdam.streams.engine.remedy.Remedy;
 import io.splashdam.streams.engine.serde.Codec;
-import io.splashdam.streams.engine.serde.JsonClass;
 import io.splashdam.streams.engine.source.LineHeader;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,6 +26,9 @@ final class InputValues {
     private static final int SAMPLE_INTERVAL = 1_021;
 
     private static final int MAX_NAMED_COLUMNS = 10;
+
+    private static final Remedy REREAD = Remedy.command(
+            "recalculate", " --reread NAME", "`pipeline.recalculate(new RecalculateOptions().reread(NAME))`");
 
     private final String source;
     private final AbsentFields absent;
@@ -85,14 +88,10 @@ final class InputValues {
      * lack the column too.
      */
     void expectColumns(Field value, Codec<?> codec, Origin origin) {
-        JsonClass row = codec.format().jsonClass();
-        if (row == null || !codec.readsJson() || value.length() < 0) {
-            return;
-        }
-        for (ExpectedField field : codec.expectedFields(value.bytes(), value.at(), value.length())) {
-            if (row.type().isAssignableFrom(field.owner()) && !field.isPresent() && !field.isOptional()) {
-                throw new OperatorFailure(source, origin, new UnreadableRecord(noColumn(field, origin)));
-            }
+        ExpectedField field =
+                value.length() < 0 ? null : codec.missingColumn(value.bytes(), value.at(), value.length());
+        if (field != null) {
+            throw new OperatorFailure(source, origin, new UnreadableRecord(noColumn(field, origin)));
         }
     }
 
@@ -100,15 +99,20 @@ final class InputValues {
         String similar = field.similarName();
         List<String> unused = similar != null ? List.of(similar) : field.unknown();
         String named = unused.stream().limit(MAX_NAMED_COLUMNS).collect(Collectors.joining(", "));
+        String others = named + (unused.size() > MAX_NAMED_COLUMNS ? " and more" : "");
+        String alias = "add @JsonAlias(\"" + (unused.size() == 1 ? named : "COLUMN") + "\") to the field";
+        String optional = "declare the field as an Optional";
+        if (LineHeader.describe(origin.line()) != null) {
+            String remedy = unused.isEmpty()
+                    ? "; add the column,"
+                    : ", but has " + others + "; " + alias + " if its column has another name,";
+            return new SerializationException(
+                    "the file has no column for " + field.label() + remedy + " or else " + optional);
+        }
         // The row of a database stays in the topic, also if its table has got the column since.
-        boolean isOfFile = LineHeader.describe(origin.line()) != null;
-        String remedy = unused.isEmpty()
-                ? (isOfFile ? "; add the column," : "; read the source again when it has the column,")
-                : (isOfFile ? ", but has " : ", but had ") + named
-                        + (unused.size() > MAX_NAMED_COLUMNS ? " and more" : "")
-                        + "; add @JsonAlias(\"" + (unused.size() == 1 ? named : "COLUMN")
-                        + "\") to the field if its column has another name,";
-        return new SerializationException((isOfFile ? "the file has" : "a row was read while its table had")
-                + " no column for " + field.label() + remedy + " or else declare the field as an Optional");
+        return new SerializationException("a row was read while its table had no column for " + field.label()
+                + (unused.isEmpty() ? "" : ", but had " + others) + ". If the table has the column now, use "
+                + REREAD + " with the name of its source. Otherwise " + (unused.isEmpty() ? "" : alias + ", or ")
+                + optional);
     }
 }
