@@ -357,7 +357,7 @@ class DeadLettersIT {
         runTwoSteps(0);
         awaitLetters(1);
         CommandRun.withInput(
-                "@format=6\n",
+                "@format=7\n",
                 "produce",
                 "--bootstrap",
                 bootstrap,
@@ -366,10 +366,10 @@ class DeadLettersIT {
                 "--key-separator",
                 "=");
 
-        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 6");
+        assertThat(letters("--replay", "dead", "--execute").err()).contains("format version 7");
         assertThat(CommandRun.of("stores", "--application-id", "shop", "--bootstrap", bootstrap)
                         .err())
-                .contains("format version 6");
+                .contains("format version 7");
         awaitLetters(1);
     }
 

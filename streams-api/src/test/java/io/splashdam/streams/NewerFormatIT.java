@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application refuses what a newer release has written, and leaves it as it is. */
 class NewerFormatIT {
-    private static final String[] REFUSAL = {"format version 6", "reads up to 5", "use the newer version"};
+    private static final String[] REFUSAL = {"format version 7", "reads up to 6", "use the newer version"};
 
     @TempDir
     Path temp;
@@ -76,7 +76,7 @@ class NewerFormatIT {
     @ValueSource(strings = {"app-store-definitions", "app-splashdam-reset"})
     void newerTopicIsRefused(String topic) {
         rig.create(topic);
-        rig.lines.writeByKey(topic, "@format", "6");
+        rig.lines.writeByKey(topic, "@format", "7");
 
         assertThatThrownBy(() -> rig.start(Mode.EMBEDDED, NewerFormatIT::count))
                 .hasMessageContaining(topic)

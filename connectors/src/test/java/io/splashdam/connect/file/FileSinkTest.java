@@ -78,7 +78,7 @@ class FileSinkTest {
 
     @ParameterizedTest
     @CsvSource({
-        "@format 6, 'format version 6, but this version of Splashdam reads up to 5: use the newer version'",
+        "@format 7, 'format version 7, but this version of Splashdam reads up to 6: use the newer version'",
         "orders-0 7 10, unknown line",
         "orders-0 7 10 2 txt more, unknown line"
     })

@@ -216,12 +216,12 @@ class SeparateApplicationsIT {
         startWriter().close();
         try (var producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", shop.bootstrap), TEXT.serializer(), TEXT.serializer())) {
-            producer.send(new ProducerRecord<>(writer + "-store-definitions", "@format", "6"))
+            producer.send(new ProducerRecord<>(writer + "-store-definitions", "@format", "7"))
                     .get();
         }
 
         assertThatThrownBy(() -> startCopy(Map.of("upstream.applications", writer)))
-                .hasMessageContainingAll(writer + "-store-definitions", "format version 6");
+                .hasMessageContainingAll(writer + "-store-definitions", "format version 7");
     }
 
     @Test

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 public enum FormatVersion {
     DATA_DIRECTORY(2, 3, "or another directory"),
     BACKUP(1, 2, "or another backup"),
-    SAVEPOINT(1, 3, "or another savepoint"),
+    SAVEPOINT(1, 4, "or another savepoint"),
     STATE_DIRECTORY(1, 1, "or another state.dir"),
     /** Covers the internal topics and the offsets of an application or pipeline, and the positions of its connectors. */
-    APPLICATION(2, 5, "or another id for the application or pipeline"),
+    APPLICATION(2, 6, "or another id for the application or pipeline"),
     HANDLED_DEAD_LETTERS(1, 1, "for example in the console of an updated node");
 
     /** The key of the entry that holds the version, in containers that consist of entries. */

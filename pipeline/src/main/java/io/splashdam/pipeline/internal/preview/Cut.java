@@ -12,7 +12,7 @@ import java.util.Set;
  * @param inputs the end of each partition, by input topic
  * @param processed those of the inputs that the live version reads
  * @param times how far the live operators had come, by application id
- * @param clocks how far the wall clock had advanced the live timers, by application id
+ * @param clocks how far the wall clock had advanced the live event time, by application id
  * @param closesWindows true if the live version has closed its last windows here
  * @param results by the topics that exist in the live log
  * @param obstacles the input before the cut whose results the live version has yet to write

@@ -12,7 +12,6 @@ import io.splashdam.pipeline.internal.recalculate.Commits;
 import io.splashdam.pipeline.internal.reset.Request;
 import io.splashdam.pipeline.internal.reset.Stopped;
 import io.splashdam.streams.engine.log.LogClient;
-import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,19 +134,10 @@ final class CutReader {
         Map<String, ResultEnds> results = new HashMap<>();
         complete.forEach((topic, ends) -> results.put(
                 topic, new ResultEnds(log.topicId(topic), Objects.requireNonNull(reading.settled.get(topic)), ends)));
-        Map<String, StoredApplication.Progress> times = new HashMap<>();
-        reading.commits
-                .byApplication()
-                .forEach((id, atCut) -> times.put(
-                        id,
-                        new StoredApplication.Progress(
-                                new StoredApplication(log, id).definitions(),
-                                atCut,
-                                later.byApplication().getOrDefault(id, atCut))));
         return new Cut(
                 inputs,
                 processed.keySet(),
-                times,
+                reading.commits.times(log, later),
                 reading.commits.clocks(log),
                 ClosedWindows.areClosedAt(
                         processed, new PipelineRecords(log, plan.graph().id())),

@@ -2,9 +2,11 @@ package io.splashdam.pipeline.internal.recalculate;
 
 import io.splashdam.pipeline.internal.metadata.PipelineRecords;
 import io.splashdam.pipeline.internal.metadata.RecordType;
+import io.splashdam.streams.engine.pipeline.StoredApplication.Progress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,8 +20,10 @@ import java.util.TreeSet;
  * @param inputs the offset of the first unprocessed record in each partition, by input topic. With several readers, it is the
  *     greatest of their offsets
  * @param newInputs the input topics that had never been read. All that they have at the replay counts as processed
- * @param heldMs the event time that the windows had not passed, by the topics for which they still waited for late records
- * @param clocks how far the wall clock had advanced the timers, by application id (docs/internals/design/timers.md)
+ * @param times how far the operators had come with the sent results, by application id. It is empty if they had released all results
+ *     of the processed input
+ * @param heldMs is empty since format 6. Earlier boundaries have no {@code times}, but an event time to hold for each input topic
+ * @param clocks how far the wall clock had advanced event time, by application id (docs/internals/design/timers.md)
  * @param replaced the topics that are written again
  * @param shareGroups those of the replaced topics that each share group had read
  * @param resent the names of the readers that get all results again
@@ -28,6 +32,7 @@ import java.util.TreeSet;
 record Boundary(
         Map<String, List<Long>> inputs,
         Set<String> newInputs,
+        Map<String, Progress> times,
         Map<String, Long> heldMs,
         Map<String, Map<String, Long>> clocks,
         Set<String> replaced,
@@ -35,6 +40,10 @@ record Boundary(
         Set<String> resent,
         boolean closesWindows) {
     private static final RecordType<Boundary> TYPE = RecordType.of("replay-boundary", Boundary.class);
+
+    Boundary {
+        times = Objects.requireNonNullElse(times, Map.of());
+    }
 
     /** Returns the boundary that the applications have yet to reach. */
     static Optional<Boundary> read(PipelineRecords records) {
@@ -61,7 +70,15 @@ record Boundary(
         Set<String> others = new TreeSet<>(newInputs);
         others.remove(topic);
         return new Boundary(
-                moved, others, heldMs, clocks, union(replaced, Set.of(topic)), shareGroups, resent, closesWindows);
+                moved,
+                others,
+                times,
+                heldMs,
+                clocks,
+                union(replaced, Set.of(topic)),
+                shareGroups,
+                resent,
+                closesWindows);
     }
 
     /** Returns a copy for topics that are emptied. If their sources write them again, all their records count as processed. */
@@ -70,12 +87,13 @@ record Boundary(
         left.keySet().removeAll(topics);
         Set<String> lost = new TreeSet<>(inputs.keySet());
         lost.retainAll(topics);
-        return new Boundary(left, union(newInputs, lost), heldMs, clocks, replaced, shareGroups, resent, closesWindows);
+        return new Boundary(
+                left, union(newInputs, lost), times, heldMs, clocks, replaced, shareGroups, resent, closesWindows);
     }
 
     Boundary withResent(Set<String> names) {
         return new Boundary(
-                inputs, newInputs, heldMs, clocks, replaced, shareGroups, union(resent, names), closesWindows);
+                inputs, newInputs, times, heldMs, clocks, replaced, shareGroups, union(resent, names), closesWindows);
     }
 
     /** Adds what a further recalculation replaces. Its offsets are those of an unfinished replay, so these ones stay. */
@@ -88,7 +106,15 @@ record Boundary(
         Map<String, Set<String>> groups = new TreeMap<>(shareGroups);
         later.shareGroups.forEach((group, topics) -> groups.merge(group, topics, Boundary::union));
         return new Boundary(
-                allInputs, allNew, heldMs, clocks, union(replaced, later.replaced), groups, resent, closesWindows);
+                allInputs,
+                allNew,
+                times,
+                heldMs,
+                clocks,
+                union(replaced, later.replaced),
+                groups,
+                resent,
+                closesWindows);
     }
 
     private static Set<String> union(Collection<String> some, Collection<String> others) {

@@ -6,6 +6,7 @@ import io.splashdam.pipeline.internal.graph.PartGraph;
 import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.pipeline.internal.task.TopicScan;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.StoredApplication.Progress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -79,9 +80,12 @@ public final class Chain {
         return found;
     }
 
-    /** Returns the event time that records on their way held at the last commits, by topic. No later window had been closed. */
-    Map<String, Long> heldMs() {
-        return commits().leastMs(LogClient.Commit::heldMs);
+    /** Returns {@link Boundary#times}. Those of a renamed application apply to the operators that have no predecessor. */
+    Map<String, Progress> times() {
+        Set<String> ids = new TreeSet<>(ids(applications));
+        formerApplications.forEach(former -> ids.add(former.id()));
+        Commits commits = Commits.read(log, ids);
+        return commits.times(log, commits);
     }
 
     /** Returns {@link Boundary#clocks}. */

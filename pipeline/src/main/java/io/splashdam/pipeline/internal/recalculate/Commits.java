@@ -4,12 +4,11 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.LogClient.Commit;
 import io.splashdam.streams.engine.pipeline.StoredApplication;
+import io.splashdam.streams.engine.pipeline.StoredApplication.Progress;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -32,15 +31,19 @@ public record Commits(Map<String, Map<TopicPartition, Commit>> byApplication) {
         return greatest;
     }
 
-    /** Returns the least of some times in the commits, by topic. */
-    public Map<String, Long> leastMs(Function<Commit, OptionalLong> time) {
-        Map<String, Long> leastMs = new TreeMap<>();
-        all().forEach(each -> time.apply(each.getValue())
-                .ifPresent(timeMs -> leastMs.merge(each.getKey().topic(), timeMs, Math::min)));
-        return leastMs;
+    /**
+     * Returns how far the operators have come, by application id.
+     *
+     * @param later see {@link Progress#later}
+     */
+    public Map<String, Progress> times(LogClient log, Commits later) {
+        Map<String, Progress> times = new TreeMap<>();
+        byApplication.forEach((id, atCut) -> times.put(
+                id, new StoredApplication(log, id).progress(atCut, later.byApplication.getOrDefault(id, atCut))));
+        return times;
     }
 
-    /** Returns how far the wall clock has advanced the timers, by application id. */
+    /** Returns how far the wall clock has advanced event time, by application id. */
     public Map<String, Map<String, Long>> clocks(LogClient log) {
         Map<String, Map<String, Long>> clocks = new TreeMap<>();
         byApplication.forEach(

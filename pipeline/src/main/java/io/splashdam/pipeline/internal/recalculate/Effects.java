@@ -12,6 +12,7 @@ import io.splashdam.pipeline.internal.runtime.BoundedReplay;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.PipelineInstance;
 import io.splashdam.streams.engine.log.LogClient;
+import io.splashdam.streams.engine.pipeline.StoredApplication.Progress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,8 +47,8 @@ final class Effects {
 
     private final Chain chain;
 
-    /** The event time that the windows still wait for after {@link #deliver}, by topic. */
-    private Map<String, Long> heldMs = Map.of();
+    /** True if results of the processed input may still wait for late records after {@link #deliver}. */
+    private boolean hasHeldResults;
 
     /** @param replaced the topics that the recalculation writes again */
     Effects(Review review, StoredPipeline pipeline, Set<String> replaced) {
@@ -241,8 +242,7 @@ final class Effects {
         List<Part> runnable = runnable();
         // The results that wait for late records can be released only if all applications take part.
         boolean runsAll = runnable.containsAll(chain.applications);
-        Map<String, Long> heldBeforeMs = chain.heldMs();
-        heldMs = runsAll ? Map.of() : heldBeforeMs;
+        hasHeldResults = !runsAll;
         boolean runsApplications =
                 runsAll || !unread(runnable::contains, recipient -> false, "").isEmpty();
         String cause = "";
@@ -253,7 +253,7 @@ final class Effects {
                 throw e;
             }
             cause = String.valueOf(e.getMessage());
-            heldMs = heldBeforeMs;
+            hasHeldResults = true;
         }
         return unread(part -> true, recipient -> true, cause);
     }
@@ -267,7 +267,7 @@ final class Effects {
         Map<String, List<Long>> ends = new TreeMap<>(chain.processed());
         chain.inputs().forEach(topic -> ends.putIfAbsent(topic, List.of()));
         try {
-            BoundedReplay.deliver(instance, started, Chain.ids(chain.applications), ends, heldMs);
+            BoundedReplay.deliver(instance, started, Chain.ids(chain.applications), ends, hasHeldResults);
         } catch (RuntimeException e) {
             throw Failures.convert(e);
         }
@@ -307,15 +307,15 @@ final class Effects {
         recipients.stream()
                 .filter(each -> each.sink() == null)
                 .forEach(each -> shareGroups.put(each.group(), each.topics()));
+        boolean closesWindows = ClosedWindows.areClosedAt(processed, pipeline.records());
+        Map<String, Progress> times = hasHeldResults && !closesWindows && pending.isEmpty() ? chain.times() : Map.of();
+        if (!times.isEmpty()) {
+            chain.applications.stream()
+                    .filter(part -> !Collections.disjoint(part.outputs(), replaced))
+                    .forEach(part -> pipeline.cluster().application(part.id()).declareHeldReplay());
+        }
         var boundary = new Boundary(
-                processed,
-                unread,
-                heldMs,
-                chain.clocks(),
-                replaced,
-                shareGroups,
-                Set.of(),
-                ClosedWindows.areClosedAt(processed, pipeline.records()));
+                processed, unread, times, Map.of(), chain.clocks(), replaced, shareGroups, Set.of(), closesWindows);
         pending.map(first -> first.followedBy(boundary))
                 .orElse(boundary)
                 .withEmptied(emptied)

@@ -60,6 +60,7 @@ final class Replay {
         for (ManagedApplication app : instance.apps()) {
             app.repeatClock(boundary.clocks().getOrDefault(app.id(), Map.of()));
         }
+        bounded.holdAt(boundary.times());
         ConnectorHold hold = instance.connectors().hold();
         recipients.stream()
                 .filter(Recipient::isOwnSink)

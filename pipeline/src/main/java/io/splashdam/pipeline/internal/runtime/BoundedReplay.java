@@ -7,11 +7,13 @@ import io.splashdam.pipeline.internal.graph.PipelineApplication;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.pipeline.ManagedApplication;
 import io.splashdam.streams.engine.pipeline.ManagedApplication.Goal;
+import io.splashdam.streams.engine.pipeline.StoredApplication;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -57,24 +59,24 @@ public final class BoundedReplay {
      *
      * @param started applications and sinks whose topics exist
      * @param applicationIds those of the applications that process records
+     * @param holdsTime true if no window may close, and no timer may fire
      */
     public static void deliver(
             PipelineInstance stopped,
             PartGraph started,
             Set<String> applicationIds,
             Map<String, List<Long>> ends,
-            Map<String, Long> heldMs)
+            boolean holdsTime)
             throws InterruptedException {
-        deliver(stopped.with(started), applicationIds, ends, heldMs);
+        deliver(stopped.with(started), applicationIds, ends, holdsTime);
     }
 
     /** Does the same with all parts of an instance that has not started. */
     static void deliver(
-            PipelineInstance instance,
-            Set<String> applicationIds,
-            Map<String, List<Long>> ends,
-            Map<String, Long> heldMs)
+            PipelineInstance instance, Set<String> applicationIds, Map<String, List<Long>> ends, boolean holdsTime)
             throws InterruptedException {
+        Map<String, Long> heldMs =
+                holdsTime ? ends.keySet().stream().collect(Collectors.toMap(topic -> topic, _ -> 0L)) : Map.of();
         try (instance) {
             var limited = new BoundedReplay(instance, applicationIds, ends, heldMs);
             instance.leaveFailureToCaller();
@@ -102,6 +104,13 @@ public final class BoundedReplay {
         });
         instance.close();
         instance.expectCleanStop();
+    }
+
+    /** Keeps each operator from passing the time of its predecessor until {@link #lift}. Must be called before the applications start. */
+    public void holdAt(Map<String, StoredApplication.Progress> earlier) {
+        if (!earlier.isEmpty()) {
+            apps.forEach(app -> app.holdTimes(earlier));
+        }
     }
 
     /** Lets the sources of further topics copy their existing data, and limits these topics to what they have then. */
@@ -160,6 +169,7 @@ public final class BoundedReplay {
     public void lift() {
         // The start may yet add a boundary before the records behind the limit.
         apps.forEach(app -> app.replayTimes().await());
+        apps.forEach(ManagedApplication::releaseTimes);
         instance.limit().lift();
     }
 }

@@ -49,11 +49,9 @@ final class Handover {
         var signals = new RunSignals();
         CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)
                 .execute(signals::requestStop);
-        Map<String, List<Long>> ends = processedInput();
-        // The records behind these ends may be older than those under way, so no window may close.
-        Map<String, Long> heldMs = ends.keySet().stream().collect(Collectors.toMap(topic -> topic, topic -> 0L));
         Set<String> ids = apps.stream().map(ManagedApplication::id).collect(Collectors.toSet());
-        BoundedReplay.deliver(stopped.with(applications, signals), ids, ends, heldMs);
+        // The records behind these ends may be older than those under way, so no window may close.
+        BoundedReplay.deliver(stopped.with(applications, signals), ids, processedInput(), true);
     }
 
     /** Returns, for each topic that no application writes, the offsets that all its readers have reached. */

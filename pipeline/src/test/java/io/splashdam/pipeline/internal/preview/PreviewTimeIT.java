@@ -158,6 +158,23 @@ class PreviewTimeIT extends SavedStateFixture {
     }
 
     @Test
+    void windowsThatTheWallClockHasClosedAreNotGone() throws Exception {
+        Watermarks byClock =
+                Watermarks.ascending().idleAfter(Duration.ofMillis(100)).thenByWallClock();
+        PipelineBuilder version = pipeline(builder -> hourly(
+                                builder.stream("in", Consumed.with(TEXT, TEXT).withWatermarks(byClock)))
+                        .to("out"))
+                .set("late.records.wait.ms", 0);
+        write("a", HOUR_MS - 100);
+        try (Pipeline live = version.build(Embedded.on(broker))) {
+            live.serve();
+            await().until(() -> values("out").size() == KEYS);
+        }
+
+        assertThat(preview(version).topic("out").counts()).isEqualTo(same(KEYS));
+    }
+
+    @Test
     void heldWatermarksAreRepeated() throws Exception {
         PipelineBuilder version =
                 waiting(Consumed.with(TEXT, TEXT).withWatermarks(Watermarks.ascending()), events -> events);

@@ -41,6 +41,13 @@ public final class StorePairs {
         return found;
     }
 
+    /** Returns the entries that {@link #withSameInput} needs of an earlier version: those of the stores, and their names. */
+    public static Map<String, String> neededOf(Map<String, String> definitions) {
+        Map<String, String> needed = new LinkedHashMap<>(definitions);
+        needed.keySet().removeIf(key -> key.startsWith("@") && !key.equals(StoreDefinitions.NAMES));
+        return needed;
+    }
+
     private static SequencedMap<String, StoreDefinition> storesIn(Map<String, String> definitions) {
         SequencedMap<String, StoreDefinition> stores = new LinkedHashMap<>();
         definitions.entrySet().stream()

@@ -98,6 +98,11 @@ public final class InputContext implements PartitionClock.WallClock {
     }
 
     @Override
+    public long earlierWatermarkMs(TopicPartition input) {
+        return applicationClock.earlierWatermarkMs(input);
+    }
+
+    @Override
     public boolean isLive() {
         return applicationClock.input() == ApplicationClock.Input.LIVE;
     }

@@ -27,7 +27,7 @@ public final class CompactedTopic {
     /** The key that {@link #read} adds to definitions whose stores need a migration. They keep it until they have been migrated. */
     public static final String EARLIER_FORMAT = "@earlier-format";
 
-    /** The format that is written. Format 5 differs only in timers, whose tasks name it in their offsets. */
+    /** The format that is written. Later formats are named only where they apply: 5 in the offsets of tasks with timers, and 6 in a {@link ResetMarker}. */
     public static final int FORMAT = 4;
 
     private CompactedTopic() {}

@@ -12,9 +12,7 @@ import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ProcessingGuarantee;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.PartitionHash;
-import io.splashdam.streams.engine.time.InputHold;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
-import io.splashdam.streams.engine.watermark.HeldTimes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -311,10 +309,11 @@ public interface LogClient extends LogConnection {
             return MergeState.reachedBy(CommitMetadata.decode(metadata)).timeMs();
         }
 
-        /** Returns the event time that arriving records held at the commit, if any. */
-        public OptionalLong heldMs() {
-            long heldMs = InputHold.committedMs(CommitMetadata.decode(metadata));
-            return heldMs == HeldTimes.NOTHING ? OptionalLong.empty() : OptionalLong.of(heldMs);
+        /** Returns the metadata of each of some commits. */
+        public static Map<TopicPartition, CommitMetadata> decode(Map<TopicPartition, Commit> commits) {
+            Map<TopicPartition, CommitMetadata> decoded = new HashMap<>();
+            commits.forEach((input, commit) -> decoded.put(input, CommitMetadata.decode(commit.metadata)));
+            return decoded;
         }
     }
 

@@ -2,12 +2,8 @@ package io.splashdam.streams.engine.pipeline;
 
 import static io.splashdam.streams.engine.watermark.WatermarkInput.NONE;
 
-import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.changes.StorePairs;
-import io.splashdam.streams.engine.log.LogClient.Commit;
-import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.time.TimeLimits;
-import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.OperatorTimes;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,13 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits each operator of one application of a preview to the time that its predecessor has committed in the same task
+ * Limits each operator of one application of a preview or recalculation to the time that its predecessor has committed in the same task
  * (docs/internals/design/preview.md). Thread-safe; the lock is taken when tasks are created.
  */
 final class LiveTimes implements TimeLimits {
     private final Map<String, Application> live = new HashMap<>();
     private final String id;
     private final Supplier<Map<String, String>> ownDefinitions;
+    private final boolean hasSameRecords;
     private final LongConsumer onUnpaired;
 
     /** Null until the first task exists, because the start records the definitions. */
@@ -68,29 +65,13 @@ final class LiveTimes implements TimeLimits {
             Map<String, StoredApplication.Progress> progress,
             String id,
             Supplier<Map<String, String>> ownDefinitions,
+            boolean hasSameRecords,
             LongConsumer onUnpaired) {
-        progress.forEach((each, of) ->
-                live.put(each, new Application(of.definitions(), byTask(of.atCut()), byTask(of.later()))));
+        progress.forEach((each, of) -> live.put(each, new Application(of.definitions(), of.atCut(), of.later())));
         this.id = id;
         this.ownDefinitions = ownDefinitions;
+        this.hasSameRecords = hasSameRecords;
         this.onUnpaired = onUnpaired;
-    }
-
-    private static Map<Integer, Map<String, Long>> byTask(Map<TopicPartition, Commit> commits) {
-        Map<Integer, Map<String, Long>> found = new HashMap<>();
-        commits.forEach((input, commit) -> CommitMetadata.decode(commit.metadata())
-                .emittedMs()
-                .forEach((name, timeMs) -> {
-                    int entryAt = name.indexOf(OperatorTimes.PREFIX);
-                    if (entryAt >= 0) {
-                        int task = entryAt == 0
-                                ? input.partition()
-                                : Integer.parseInt(name.substring(DownstreamTimes.PREFIX.length(), entryAt));
-                        found.computeIfAbsent(task, _ -> new HashMap<>())
-                                .merge(name.substring(entryAt), timeMs, Math::max);
-                    }
-                }));
-        return found;
     }
 
     @Override
@@ -104,7 +85,9 @@ final class LiveTimes implements TimeLimits {
         if (earlier.isEmpty()) {
             return withoutPredecessor();
         }
-        return own.hasTime(earlier) ? new Limit(own.timeMs(earlier, task), !own.isHeldBack(earlier, task), true) : null;
+        return own.hasTime(earlier)
+                ? new Limit(own.timeMs(earlier, task), !own.isHeldBack(earlier, task), hasSameRecords)
+                : null;
     }
 
     /** No commit says how far such an operator would have come. Unless the live version is at rest, it gets the greatest live time. */

@@ -21,6 +21,7 @@ import io.splashdam.streams.engine.runtime.StreamThread;
 import io.splashdam.streams.engine.serde.RegistryBinding;
 import io.splashdam.streams.engine.serde.RegistrySerde;
 import io.splashdam.streams.engine.time.ApplicationClock;
+import io.splashdam.streams.engine.time.TimeLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -218,7 +219,7 @@ public final class ManagedApplication {
         clock().setSources(hasExports, copiedMs);
     }
 
-    /** Lets a replay fire the timers that the wall clock had fired; see {@link StoredApplication#contributionOfClock}. */
+    /** Lets a replay close the windows and fire the timers that the wall clock had reached; see {@link StoredApplication#contributionOfClock}. */
     public void repeatClock(Map<String, Long> contribution) {
         clock().repeat(contribution);
     }
@@ -230,8 +231,25 @@ public final class ManagedApplication {
      * @param onUnpaired gets the limit of each operator that has no predecessor there. It is called by the stream threads
      */
     public void limitTimes(Map<String, StoredApplication.Progress> others, LongConsumer onUnpaired) {
+        setLimits(others, true, onUnpaired);
+    }
+
+    /**
+     * Does the same until {@link #releaseTimes}, for a replay whose input may have been corrected. No operator is brought forward to such a time,
+     * because that may come from a wrong timestamp.
+     */
+    public void holdTimes(Map<String, StoredApplication.Progress> earlier) {
+        setLimits(earlier, false, _ -> {});
+    }
+
+    public void releaseTimes() {
+        clock().setLimits(TimeLimits.UNLIMITED);
+    }
+
+    private void setLimits(
+            Map<String, StoredApplication.Progress> others, boolean hasSameRecords, LongConsumer onUnpaired) {
         var own = new StoredApplication(lifecycle.context().logClient(), id());
-        clock().setLimits(new LiveTimes(others, id(), own::definitions, onUnpaired));
+        clock().setLimits(new LiveTimes(others, id(), own::definitions, hasSameRecords, onUnpaired));
     }
 
     private ApplicationClock clock() {

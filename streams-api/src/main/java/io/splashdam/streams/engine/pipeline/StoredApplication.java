@@ -5,6 +5,7 @@ import io.splashdam.broker.failure.FormatVersion;
 import io.splashdam.state.StoreShape;
 import io.splashdam.streams.engine.changes.StoreDefinition;
 import io.splashdam.streams.engine.changes.StoreDefinitions;
+import io.splashdam.streams.engine.changes.StorePairs;
 import io.splashdam.streams.engine.commit.ProgressTopic;
 import io.splashdam.streams.engine.input.InputRows;
 import io.splashdam.streams.engine.localstate.StateDirectory;
@@ -25,6 +26,7 @@ import io.splashdam.streams.engine.plan.Layout;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.task.LetterHeaders;
 import io.splashdam.streams.engine.time.ApplicationClock;
+import io.splashdam.streams.engine.time.DownstreamTimes;
 import io.splashdam.streams.engine.topology.CallStore;
 import io.splashdam.streams.engine.watermark.CommitMetadata;
 import io.splashdam.streams.engine.watermark.OperatorTimes;
@@ -56,6 +58,7 @@ public record StoredApplication(LogClient logClient, String id) {
     /** Follows the application id in the name of the topic with the {@link #definitions}. */
     public static final String DEFINITIONS = StoreDefinitions.topic("");
 
+    private static final String FORMAT_OF_HELD_REPLAY = "6";
     private static final String CHANGELOG = "-changelog";
     private static final Pattern INTERNAL = Pattern.compile(".*-(changelog|repartition"
             + "|subscription-(registration|response)-topic|SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic)");
@@ -377,20 +380,36 @@ public record StoredApplication(LogClient logClient, String id) {
         CompactedTopic.append(logClient, topic, 0, entries, System.currentTimeMillis());
     }
 
-    /** Returns what {@link ApplicationClock#repeat} needs to repeat some of the application's commits. It is empty without timers. */
+    /** Makes the versions refuse the application whose replays do not stop at a stored {@link Progress}. */
+    public void declareHeldReplay() {
+        mark(Map.of(FormatVersion.KEY, FORMAT_OF_HELD_REPLAY));
+    }
+
+    /** Returns what {@link ApplicationClock#repeat} needs to repeat some of the application's commits. */
     public Map<String, Long> contributionOfClock(Map<TopicPartition, Commit> latest) {
-        Map<TopicPartition, CommitMetadata> commits = new HashMap<>();
-        latest.forEach((input, commit) -> commits.put(input, CommitMetadata.decode(commit.metadata())));
-        return ApplicationClock.contributionIn(commits, definitions().keySet());
+        return ApplicationClock.contributionIn(
+                Commit.decode(latest), definitions().keySet());
     }
 
     /**
-     * Says how far the operators of the application have come.
+     * Says how far the operators of the application have come. A recalculation stores it as JSON, so the names are part of the format.
      *
-     * @param later commits that include all input of the cut. If these are the commits of the cut, it has no further input
+     * @param definitions those of the stores, and their names
+     * @param atCut the entries of the operators' times, by the numbers of their tasks
+     * @param later the same from commits that include all input of the cut. If these are the commits of the cut, it has no further input
      */
     public record Progress(
-            Map<String, String> definitions, Map<TopicPartition, Commit> atCut, Map<TopicPartition, Commit> later) {}
+            Map<String, String> definitions,
+            Map<Integer, Map<String, Long>> atCut,
+            Map<Integer, Map<String, Long>> later) {}
+
+    /** Returns the progress that two sets of the application's commits show. They may be the same. */
+    public Progress progress(Map<TopicPartition, Commit> atCut, Map<TopicPartition, Commit> later) {
+        return new Progress(
+                StorePairs.neededOf(definitions()),
+                DownstreamTimes.ofOperators(Commit.decode(atCut)),
+                DownstreamTimes.ofOperators(Commit.decode(later)));
+    }
 
     /** Returns a test for the commits whose times have made results due that a later commit will have. */
     public Predicate<Commit> unfinishedCommits() {

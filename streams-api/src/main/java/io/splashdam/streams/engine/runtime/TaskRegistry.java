@@ -163,7 +163,7 @@ final class TaskRegistry {
                         context::latestSnapshot));
         Task task = new TaskBuilder(topology, subTopology, partition, environment).build(opened);
         var times = new ReachedTimes(task.clock(), subTopology, order());
-        times.keepIn(task.operatorTimes());
+        times.keepIn(task.operatorTimes(), partition);
         times.limit(config.applicationClock().limits(), partition);
         tasks.put(task.id(), task);
         metrics.add(task, subTopology, this::logTopic);

@@ -27,6 +27,9 @@ public final class ApplicationClock {
 
     private static final String LAG = "lag";
 
+    /** Precedes the number of a task in the name of the time of its {@link IdleOperator}s. */
+    private static final String IDLE = "idle ";
+
     private final Map<String, Progress> byOperator = new ConcurrentHashMap<>();
 
     /** The greatest timestamp in each topic. */
@@ -106,8 +109,9 @@ public final class ApplicationClock {
     }
 
     /**
-     * Returns what the wall clock has contributed to the time of an application's timers: their least lag, and for the number of each task the event time
-     * that it has reached in this way. The operators are combined, because an edit can change their names.
+     * Returns what the wall clock has contributed to the event time of an application: the least lag of its timers, the times that the timers and the
+     * idle operators of each task have reached in this way, and the watermark of each input partition. The operators are combined, because an edit
+     * can change their names. A recalculation stores the result, so its names are part of the format.
      *
      * @param stores the stored names of the application's stores
      */
@@ -115,38 +119,60 @@ public final class ApplicationClock {
             Map<TopicPartition, CommitMetadata> commits, Collection<String> stores) {
         Set<String> lags = entries(stores, OperatorTimes.LAG);
         Set<String> times = entries(stores, OperatorTimes.BY_CLOCK);
+        Set<String> followed = entries(stores, OperatorTimes.FOLLOWED);
         Map<String, Long> found = new TreeMap<>();
-        commits.forEach((input, commit) -> commit.emittedMs().forEach((name, valueMs) -> {
-            // An input can carry the times of a task behind an exchange in memory; see DownstreamTimes.
-            int entryAt = Math.max(0, name.indexOf(OperatorTimes.PREFIX));
-            if (lags.contains(name.substring(entryAt))) {
-                found.merge(LAG, valueMs, Math::min);
-            } else if (times.contains(name.substring(entryAt))) {
-                String task = entryAt == 0
-                        ? String.valueOf(input.partition())
-                        : name.substring(DownstreamTimes.PREFIX.length(), entryAt);
-                found.merge(task, valueMs, Math::max);
+        DownstreamTimes.ofOperators(commits)
+                .forEach((task, ofTask) -> ofTask.forEach((entry, valueMs) -> {
+                    if (lags.contains(entry)) {
+                        found.merge(LAG, valueMs, Math::min);
+                    } else if (times.contains(entry)) {
+                        found.merge(task.toString(), valueMs, Math::max);
+                    } else if (followed.contains(entry)) {
+                        found.merge(IDLE + task, valueMs, Math::max);
+                    }
+                }));
+        commits.forEach((input, commit) -> {
+            if (commit.emittedMs().get(PartitionClock.BY_CLOCK) instanceof Long watermarkMs) {
+                found.put(nameOf(input), watermarkMs);
             }
-        }));
+        });
         return found;
+    }
+
+    private static String nameOf(TopicPartition input) {
+        return input.topic() + "/" + input.partition();
     }
 
     private static Set<String> entries(Collection<String> stores, String suffix) {
         return stores.stream().map(store -> OperatorTimes.entry(store + suffix)).collect(Collectors.toSet());
     }
 
-    /** Lets a replay repeat the {@linkplain #contributionIn contribution} of the wall clock, so that it fires the timers that had fired before. */
+    /** Lets a replay repeat the {@linkplain #contributionIn contribution} of the wall clock, so that it has the results that the clock has caused. */
     public void repeat(Map<String, Long> contribution) {
         earlier = Map.copyOf(contribution);
     }
 
-    /** Limits the times of the tasks that are created later. */
+    /** Limits the times of the tasks that are created later. {@link TimeLimits#UNLIMITED} also ends the limits of the existing ones. */
     public void setLimits(TimeLimits ofReplay) {
         limits = ofReplay;
     }
 
     public TimeLimits limits() {
         return limits;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    boolean hasLimits() {
+        return limits != TimeLimits.UNLIMITED;
+    }
+
+    /** Returns the watermark that the wall clock had given a partition before a replay, or -1. */
+    public long earlierWatermarkMs(TopicPartition input) {
+        return earlier.getOrDefault(nameOf(input), WatermarkInput.NONE);
+    }
+
+    long earlierIdleMs(int task) {
+        return earlier.isEmpty() ? WatermarkInput.NONE : earlier.getOrDefault(IDLE + task, WatermarkInput.NONE);
     }
 
     long earlierLagMs() {

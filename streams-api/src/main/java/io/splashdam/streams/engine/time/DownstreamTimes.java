@@ -87,6 +87,20 @@ public final class DownstreamTimes {
         return new CommitMetadata(Math.max(own.partitionTimeMs(), ofTaskMs), timesMs);
     }
 
+    /** Returns the entries of the {@link OperatorTimes} in the commits of an application, by the numbers of their tasks. */
+    public static Map<Integer, Map<String, Long>> ofOperators(Map<TopicPartition, CommitMetadata> commits) {
+        Map<Integer, Map<String, Long>> found = new TreeMap<>();
+        commits.forEach((input, commit) -> commit.emittedMs().forEach((name, timeMs) -> {
+            int entryAt = name.indexOf(OperatorTimes.PREFIX);
+            if (entryAt >= 0) {
+                int task =
+                        entryAt == 0 ? input.partition() : Integer.parseInt(name.substring(PREFIX.length(), entryAt));
+                found.computeIfAbsent(task, _ -> new TreeMap<>()).merge(name.substring(entryAt), timeMs, Math::max);
+            }
+        }));
+        return found;
+    }
+
     private static String ownerOfOperators(TimedTask task) {
         return PREFIX + task.id().partition();
     }

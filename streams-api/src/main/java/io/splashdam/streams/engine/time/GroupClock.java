@@ -227,8 +227,11 @@ public final class GroupClock {
         }
         boolean needsRound = false;
         for (TimedTask task : upstreamFirst) {
+            if (!application.hasLimits()) {
+                task.clock().liftLimits();
+            }
             for (IdleOperator operator : task.clock().idleOperators()) {
-                needsRound |= operator.advance(nowMs, nextRound, lowerBoundMs);
+                needsRound |= operator.advance(application, nowMs, nextRound, lowerBoundMs);
             }
             for (TimerClock timers : task.clock().timerClocks()) {
                 needsRound |= timers.advance(application, nowMs, task.isSettled(), nextRound, lowerBoundMs);
@@ -237,9 +240,12 @@ public final class GroupClock {
         return needsRound;
     }
 
-    /** Returns {@link TimerClock#endWaits} for each operator with timers. */
+    /** Returns {@link TimerClock#endWaits} for each operator with timers, and a test for each idle operator of a replay. */
     public Stream<BooleanSupplier> endWaits(ApplicationClock application) {
-        return timerClocks().map(timers -> timers.endWaits(application));
+        Stream<BooleanSupplier> ofIdle = upstreamFirst.stream()
+                .flatMap(task -> task.clock().idleOperators().stream())
+                .map(operator -> () -> operator.hasRepeated(application));
+        return Stream.concat(timerClocks().map(timers -> timers.endWaits(application)), ofIdle);
     }
 
     /** Returns true if the time of an operator depends on how far its inputs are in other tasks. */

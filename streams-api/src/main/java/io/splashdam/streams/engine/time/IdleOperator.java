@@ -33,12 +33,34 @@ public final class IdleOperator {
     private long received;
     private boolean wasActive = true;
 
+    /** The number of the task, or -1 if the operator does not commit what it has taken. */
+    private int task = -1;
+
+    /** The greatest time that the operator has taken from the others, also in earlier runs. */
+    private long takenMs = WatermarkInput.NONE;
+
     private record Sample(long timeMs, long readAtMs) {}
 
     /** @param entries see {@link Observers#awaitingEntries} */
     IdleOperator(EventClock clock, Map<String, Set<String>> entries) {
         this.clock = clock;
         this.entries = entries;
+    }
+
+    String node() {
+        return clock.node;
+    }
+
+    /** Commits the time that the operator has taken. It depends on the wall clock, so a replay has to repeat it. */
+    void keepIn(OperatorTimes kept, String store, int ofTask) {
+        task = ofTask;
+        kept.keepAside(
+                store + OperatorTimes.FOLLOWED, () -> takenMs, committedMs -> takenMs = Math.max(takenMs, committedMs));
+    }
+
+    /** Returns false while a replay has yet to reach the time that the operator had taken before. */
+    boolean hasRepeated(ApplicationClock application) {
+        return takenMs >= application.earlierIdleMs(task);
     }
 
     /** Returns the applications whose commits are needed: none if a record has arrived since the last call. */
@@ -63,7 +85,7 @@ public final class IdleOperator {
     }
 
     /** Returns true if the time still waits for the inputs; see {@link PendingTime}. */
-    boolean advance(long nowMs, long nextRound, LongUnaryOperator lowerBoundMs) {
+    boolean advance(ApplicationClock application, long nowMs, long nextRound, LongUnaryOperator lowerBoundMs) {
         List<EventClock> slowest = slowest();
         long count = clock.received;
         for (EventClock each : slowest) {
@@ -76,14 +98,15 @@ public final class IdleOperator {
             samples.clear();
             time = new PendingTime();
         }
-        long dueMs = WatermarkInput.NONE;
+        long dueMs = hasRepeated(application) ? WatermarkInput.NONE : application.earlierIdleMs(task);
         while (!time.isPending()
                 && !samples.isEmpty()
                 && Math.abs(nowMs - samples.getFirst().readAtMs) >= IDLE_AFTER_MS) {
-            dueMs = samples.remove().timeMs;
+            dueMs = Math.max(dueMs, samples.remove().timeMs);
         }
         time.offer(dueMs, nextRound);
         time.advance(lowerBoundMs);
+        takenMs = Math.max(takenMs, time.reachedMs());
         followers.forEach(each -> each.followedMs = Math.max(each.followedMs, time.reachedMs()));
         return time.isPending();
     }

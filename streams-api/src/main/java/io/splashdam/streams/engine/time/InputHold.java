@@ -118,7 +118,7 @@ public final class InputHold {
         position = offset;
         scannedOffset = offset;
         newestMs = committed.partitionTimeMs();
-        arrivals.resume(newestMs, committedMs(committed));
+        arrivals.resume(newestMs, committed.emittedMs().getOrDefault(ARRIVED, NOTHING));
         isCommittedAsAwaited = isAwaited(committed);
         continuesHold = wait.hasProducers()
                 && (isCommittedAsAwaited || committed.emittedMs().containsKey(ARRIVED));
@@ -128,11 +128,6 @@ public final class InputHold {
     public CommitMetadata addEntry(CommitMetadata metadata) {
         CommitMetadata all = isCommittedAsAwaited ? metadata.with(AWAITED, 1) : metadata;
         return arrivals.oldestMs() == NOTHING ? all : all.with(ARRIVED, arrivals.oldestMs());
-    }
-
-    /** Returns the time that arriving records held at a commit, or {@link HeldTimes#NOTHING}. */
-    public static long committedMs(CommitMetadata committed) {
-        return committed.emittedMs().getOrDefault(ARRIVED, NOTHING);
     }
 
     /** Returns true if a partition held its newest time at a commit. */

@@ -37,6 +37,9 @@ public final class PartitionClock {
     /** The entry for {@link PartitionWatermark#arrivedMs}. */
     private static final String LAST_ARRIVAL = CommitMetadata.OF_INPUT + "last";
 
+    /** The entry for {@link PartitionWatermark#byClockMs}. */
+    static final String BY_CLOCK = CommitMetadata.OF_INPUT + "clock";
+
     // The entries of the ExtractedHold in the metadata.
     private static final String WRITTEN = CommitMetadata.OF_INPUT + "written";
     private static final String SAFE = CommitMetadata.OF_INPUT + "safe";
@@ -79,6 +82,11 @@ public final class PartitionClock {
         /** Returns true if the input is {@link ApplicationClock.Input#LIVE}. */
         default boolean isLive() {
             return true;
+        }
+
+        /** See {@link ApplicationClock#earlierWatermarkMs}. */
+        default long earlierWatermarkMs(TopicPartition input) {
+            return NONE;
         }
 
         long nowMs();
@@ -182,6 +190,7 @@ public final class PartitionClock {
         committedLineage = Lineage.of(metadata);
         if (watermark != null) {
             watermark.resume(partitionTimeMs, metadata.emittedMs().getOrDefault(LAST_ARRIVAL, NONE));
+            watermark.keepByClock(metadata.emittedMs().getOrDefault(BY_CLOCK, NONE));
         }
         committedHeldMs = metadata.emittedMs().getOrDefault(HELD, HeldTimes.NOTHING);
         writers.resume(committedHeldMs);
@@ -198,6 +207,7 @@ public final class PartitionClock {
         all = committedStoppedMs == HeldTimes.NOTHING ? all : all.with(STOPPED, committedStoppedMs);
         all = committedLineage == Lineage.NONE ? all : all.with(Lineage.ENTRY, committedLineage);
         all = watermark == null || watermark.arrivedMs() == NONE ? all : all.with(LAST_ARRIVAL, watermark.arrivedMs());
+        all = watermark == null || watermark.byClockMs() == NONE ? all : all.with(BY_CLOCK, watermark.byClockMs());
         return hasWriters() && order.extractsTimestamps()
                 ? all.with(WRITTEN, extractedHold.writtenMs()).with(SAFE, extractedHold.safeMs())
                 : all;
@@ -247,6 +257,7 @@ public final class PartitionClock {
     public void checkIdle(BooleanSupplier isAtEnd) {
         if (watermark != null && wallClock.isStopped()) {
             watermark.onLimit(() -> isEmpty() && isAtEnd.getAsBoolean());
+            watermark.repeatClock(wallClock.earlierWatermarkMs(partition()));
         } else if (watermark != null) {
             watermark.endLimit(wallClock.nowMs());
             watermark.onWallClock(quietUpToMs(), () -> isEmpty() && isAtEnd.getAsBoolean(), wallClock.isLive());

@@ -26,6 +26,9 @@ final class PartitionWatermark implements WatermarkInput {
     /** The time up to which the partition has followed other partitions or its writers. */
     private long followedMs = NONE;
 
+    /** The greatest watermark that the wall clock has caused, also in earlier runs. */
+    private long byClockMs = NONE;
+
     private boolean isIdle;
     private boolean isOwnTopic;
     private boolean isLimited;
@@ -89,6 +92,24 @@ final class PartitionWatermark implements WatermarkInput {
         long quietMs = nowMs - (isLive && arrivedMs < startMs ? arrivedMs : lastReadMs);
         isIdle = isIdle || (quietMs >= Math.min(unusedMs, config.idleAfterMs()) && isAtEnd.getAsBoolean());
         passedMs = isIdle && config.isByWallClock() ? Math.max(0, quietMs) : 0;
+        keepByClock(passedMs > 0 ? watermarkMs() : NONE);
+    }
+
+    void keepByClock(long watermarkMs) {
+        byClockMs = Math.max(byClockMs, watermarkMs);
+    }
+
+    /** Returns what a commit has to keep, so that a replay closes the same windows. */
+    long byClockMs() {
+        return byClockMs;
+    }
+
+    /** Called after {@link #onLimit} with the {@link #byClockMs} of the run that is replayed. It applies when all records have been read. */
+    void repeatClock(long watermarkMs) {
+        if (isIdle && config.isByWallClock()) {
+            follow(watermarkMs);
+            keepByClock(watermarkMs);
+        }
     }
 
     /**

@@ -15,17 +15,21 @@ import java.util.stream.Stream;
  */
 public record ReachedTimes(TaskClock clock, SubTopology subTopology, OrderPlan plan) {
     /** Commits the times that decide on results, and that no operator commits itself. With watermarks, only stores keep them. */
-    public void keepIn(OperatorTimes kept) {
+    public void keepIn(OperatorTimes kept, int task) {
         nodes().filter(node -> plan.inputHolds().hasTimedOutput(plan.vertex(subTopology.id()), node.name()))
                 .filter(node -> storesOf(node).stream().noneMatch(kept::hasTime))
                 .forEach(node ->
                         clock.of(node.name()).keepReached(kept, storesOf(node).getFirst()));
+        for (IdleOperator operator : clock.idleOperators()) {
+            nodes().filter(node -> node.name().equals(operator.node()))
+                    .forEach(node -> operator.keepIn(kept, storesOf(node).getFirst(), task));
+        }
     }
 
     public void limit(TimeLimits limits, int task) {
         nodes().forEach(node -> {
             if (limits.of(storesOf(node), task) instanceof TimeLimits.Limit limit) {
-                clock.of(node.name()).setLimit(limit);
+                clock.limit(node.name(), limit);
             }
         });
     }

@@ -77,6 +77,7 @@ public final class TaskClock {
     private final List<Stage> stages = new ArrayList<>();
 
     private long earliestMs = WatermarkInput.NONE;
+    private boolean hasLimits;
 
     /** Advances the times of operators. */
     public interface Receiver {
@@ -319,6 +320,19 @@ public final class TaskClock {
         return upstreamFirst.stream()
                 .filter(step -> step.isAwaited && step.own != null)
                 .map(Step::clock);
+    }
+
+    void limit(String node, TimeLimits.Limit limit) {
+        of(node).setLimit(limit);
+        hasLimits = true;
+    }
+
+    /** Ends the limits. Their results follow with the next {@link #advance}, as after a hold. */
+    void liftLimits() {
+        if (hasLimits) {
+            hasLimits = false;
+            clocks.values().forEach(clock -> clock.repeatedMs = HeldTimes.NOTHING);
+        }
     }
 
     public List<IdleOperator> idleOperators() {

@@ -36,6 +36,9 @@ public final class OperatorTimes {
     /** Follows the name of a store in the name of the event time to which the wall clock has advanced its timers. */
     public static final String BY_CLOCK = " by clock";
 
+    /** Follows the name of a store in the name of the time that an {@code IdleOperator} has taken from other tasks. */
+    public static final String FOLLOWED = " followed";
+
     /** Follows the name of a store in the name of a mark that its timers wait for the rest of a batch of older records. */
     public static final String OLDER = " older";
 
@@ -100,7 +103,7 @@ public final class OperatorTimes {
     /** Returns the entries that the operators of a store may have. */
     public static List<String> entries(String store) {
         return Stream.concat(
-                        Stream.of(EMITTED, LAG, BY_CLOCK, OLDER, FORGOTTEN, CLOSED)
+                        Stream.of(EMITTED, LAG, BY_CLOCK, FOLLOWED, OLDER, FORGOTTEN, CLOSED)
                                 .map(suffix -> store + suffix),
                         Stream.of(store, store + POSTPONED, store + JOINED, store + REACHED)
                                 .flatMap(OperatorTimes::ofEachOperator))
