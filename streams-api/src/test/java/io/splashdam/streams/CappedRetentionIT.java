@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.Rig.Mode;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.JoinWindows;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Repartitioned;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an application stops if the retention of an internal topic has deleted records that it needs. */
 class CappedRetentionIT {
@@ -28,6 +30,7 @@ class CappedRetentionIT {
     private static final String REPARTITION = "app-moved-repartition";
 
     private Rig rig;
+    private EmitStrategy emit = EmitStrategy.onWindowUpdate();
 
     @BeforeEach
     void open(@TempDir Path temp) {
@@ -41,10 +44,11 @@ class CappedRetentionIT {
 
     @ParameterizedTest
     @EnumSource(names = {"EMBEDDED", "MEMBER"})
-    void aRestoreWithoutOpenWindowsIsRefusedUntilTheLossIsAccepted(Mode mode) throws Exception {
+    void aRecordOfADeletedWindowIsRefusedUntilTheLossIsAccepted(Mode mode) throws Exception {
         createCappedChangelog();
         count(mode, "a", 0);
         deleteAll(CHANGELOG);
+        rig.lines.writeByKey("in", "a", "", FIRST_MS);
 
         for (int start = 0; start < 2; start++) {
             try (KafkaStreams app = startCounting(mode)) {
@@ -56,7 +60,56 @@ class CappedRetentionIT {
             Rig.catchUp(app);
         }
         count(mode, "b", 0);
-        assertThat(rig.lines.values("out")).containsExactly("a 1", "b 1");
+        assertThat(rig.lines.values("out")).containsExactly("a 1", "a 1", "b 1");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMBEDDED", "MEMBER"})
+    void anIdleStoreContinuesIfNoRecordBelongsToItsDeletedWindows(Mode mode) throws Exception {
+        createCappedChangelog();
+        count(mode, "a", 0);
+        deleteAll(CHANGELOG);
+
+        count(mode, "a", 5);
+        count(mode, "a", 5);
+
+        assertThat(rig.lines.values("out")).containsExactly("a 1", "a 1", "a 2");
+    }
+
+    @Test
+    void aRestoreWithoutWindowsWhoseFinalResultsAreDueIsRefused() throws Exception {
+        emit = EmitStrategy.onWindowClose();
+        createCappedChangelog();
+        count(Mode.EMBEDDED, "a", 0);
+        deleteAll(CHANGELOG);
+
+        try (KafkaStreams app = startCounting(Mode.EMBEDDED)) {
+            assertThat(Rig.failureOf(app)).hasMessageContainingAll(CHANGELOG + "-0", "store days");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {60_000, 5 * DAY_MS})
+    void aJoinStopsOnlyIfAPartnerMayHaveBeenDeleted(long laterMs) throws Exception {
+        String changelog = "app-near-this-join-store-changelog";
+        rig.client.createTopic(changelog, 1, Map.of("retention.ms", String.valueOf(30 * DAY_MS)));
+        rig.create("others");
+        rig.lines.writeByKey("in", "a", "old", FIRST_MS);
+        try (KafkaStreams app = startJoining()) {
+            Rig.catchUp(app);
+        }
+        deleteAll(changelog);
+        rig.lines.writeByKey("in", "a", "new", FIRST_MS + laterMs);
+        rig.lines.writeByKey("others", "a", "", FIRST_MS + laterMs);
+
+        try (KafkaStreams app = startJoining()) {
+            if (laterMs < DAY_MS) {
+                assertThat(Rig.failureOf(app)).hasMessageContaining(changelog + "-0");
+            } else {
+                Rig.catchUp(app);
+                assertThat(rig.lines.values("out")).containsExactly("new");
+            }
+        }
     }
 
     @Test
@@ -81,15 +134,7 @@ class CappedRetentionIT {
     void theChangelogOfAJoinHasNoCapByDefault() throws Exception {
         rig.create("others");
         rig.lines.writeByKey("in", "a", "", FIRST_MS);
-        try (KafkaStreams app = rig.start(
-                Mode.EMBEDDED,
-                builder -> builder.<String, String>stream("in")
-                        .join(
-                                builder.<String, String>stream("others"),
-                                (left, _) -> left,
-                                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofHours(1)),
-                                StreamJoined.as("near"))
-                        .to("out"))) {
+        try (KafkaStreams app = startJoining()) {
             Rig.catchUp(app);
         }
 
@@ -147,11 +192,24 @@ class CappedRetentionIT {
                 builder -> builder.stream("in")
                         .groupByKey()
                         .windowedBy(TimeWindows.ofSizeAndGrace(Duration.ofDays(1), Duration.ofHours(1)))
+                        .emitStrategy(emit)
                         .count(Materialized.as("days"))
                         .toStream()
                         .map((window, count) -> KeyValue.pair(window.key(), window.key() + " " + count))
                         .to("out"),
                 with(more, "repartition.purge.interval.ms", 0));
+    }
+
+    private KafkaStreams startJoining() {
+        return rig.start(
+                Mode.EMBEDDED,
+                builder -> builder.<String, String>stream("in")
+                        .join(
+                                builder.<String, String>stream("others"),
+                                (left, _) -> left,
+                                JoinWindows.ofTimeDifferenceWithNoGrace(Duration.ofHours(1)),
+                                StreamJoined.as("near"))
+                        .to("out"));
     }
 
     private KafkaStreams startMoving(Object... more) {

@@ -62,6 +62,7 @@ public final class RawSessionStore extends SegmentedStore {
      */
     public void find(byte[] key, long earliestEndMs, long latestStartMs, SlotList into) {
         long liveFromMs = Math.max(Math.max(0L, earliestEndMs), storeSegments.minRetainedMs());
+        store.time().expectKept(liveFromMs);
         KeyTimeIndex index = storeSegments.index();
         if (index == null || !index.covers(liveFromMs)) {
             try (SessionCursor cursor = cursor(key, key, earliestEndMs, latestStartMs, lastEndMs(latestStartMs))) {

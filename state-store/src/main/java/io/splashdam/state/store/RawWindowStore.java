@@ -58,6 +58,7 @@ public final class RawWindowStore extends SegmentedStore {
         if (toMs < liveFromMs) {
             return;
         }
+        store.time().expectKept(liveFromMs);
         KeyTimeIndex index = storeSegments.index();
         if (index == null || !index.covers(liveFromMs)) {
             findByCursor(Arrays.copyOfRange(bytes, at, at + length), liveFromMs, toMs, into);

@@ -157,6 +157,7 @@ final class StoreSegments {
         if (segment < firstKept) {
             return -1;
         }
+        store.time().expectKept(timeMs);
         onUsed(segment);
         latestPutMs = Math.max(latestPutMs, timeMs);
         return segment;

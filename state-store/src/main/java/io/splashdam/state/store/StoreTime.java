@@ -13,6 +13,8 @@ public final class StoreTime {
     private final List<LongSupplier> retainedLimitsMs = new ArrayList<>();
     private @Nullable LongUnaryOperator clock;
     private long retainedFromMs = Long.MAX_VALUE;
+    private long lostUpToMs = Long.MIN_VALUE;
+    private Runnable onLostEntry = () -> {};
 
     StoreTime(RawStore store, StoreSegments storeSegments) {
         this.store = store;
@@ -84,6 +86,23 @@ public final class StoreTime {
     /** Returns the time that the store would have if neither watermarks nor a clock held it back. */
     public long latestEntryMs() {
         return storeSegments.latestEntryMs();
+    }
+
+    /**
+     * Declares that the store may lack entries up to a time, because its changelog has lost them. Must be called before the first record.
+     *
+     * @param refusal throws an exception. It is called before such an entry is written, or is searched for with {@code find}
+     */
+    public void setLostUpTo(long timeMs, Runnable refusal) {
+        lostUpToMs = timeMs;
+        onLostEntry = refusal;
+    }
+
+    /** Called before the entries from a time on are used. */
+    void expectKept(long fromMs) {
+        if (fromMs <= lostUpToMs) {
+            onLostEntry.run();
+        }
     }
 
     void onCommitted() {

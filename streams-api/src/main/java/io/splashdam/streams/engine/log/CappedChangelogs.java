@@ -2,13 +2,20 @@ package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StoreSpec;
+import io.splashdam.state.changelog.RestorePlan;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.streams.engine.plan.ChangelogSettings;
 import io.splashdam.streams.engine.plan.EngineConfig;
 import io.splashdam.streams.engine.plan.StartFailure;
 import io.splashdam.streams.engine.remedy.Remedy;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,10 +23,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Notices if the retention of a changelog has deleted windows that its store still has (docs/internals/design/retention.md). The
  * application records the first offset that the store needs, before it deletes any records itself. A changelog that begins later is
- * incomplete.
+ * incomplete. If only further records can need the deleted windows, their latest time is recorded, and the store refuses such a record.
  *
  * <pre>
  *   key: &#64;offset APPLICATION needed/TOPIC-PARTITION      value: the id of the topic, a space, and the offset
+ *   key: &#64;offset APPLICATION lost/TOPIC-PARTITION        value: the same, a space, and the latest time before that offset
  * </pre>
  *
  * <p>Owned by one thread.
@@ -29,6 +37,9 @@ public final class CappedChangelogs {
 
     /** The stream time between two cuts of a partition, each of which blocks the thread for a few requests. */
     private static final long CUT_INTERVAL_MS = 3_600_000;
+
+    private static final String NEEDED = "needed/";
+    private static final String LOST = "lost/";
 
     private final EngineConfig config;
     private final LogClient logClient;
@@ -73,30 +84,52 @@ public final class CappedChangelogs {
         String topicId = logClient.topicId(topic);
         return !topicId.isEmpty()
                 && entries().entrySet().stream()
-                        .anyMatch(each -> each.getKey().startsWith(key(topic))
+                        .anyMatch(each -> each.getKey().startsWith(key(NEEDED + topic))
                                 && each.getValue().startsWith(topicId));
     }
 
     /**
-     * Called before a store is emptied and restored from the beginning of its changelog.
+     * Called before a store is restored.
      *
-     * @throws StartFailure if the store would lack windows
+     * @param latestMs returns a time that no window in the changelog exceeds, or nothing if the store is refused without any of its windows
+     * @throws StartFailure if the store would lack windows that it is known to need
      */
-    public void expectComplete(StoreSpec store, int partition, long beginning, long nowMs) {
-        if (!has(store)) {
+    public void check(RawStore store, int partition, RestorePlan plan, Supplier<OptionalLong> latestMs, long nowMs) {
+        if (!has(store.spec())) {
             return;
         }
-        var changelog = new TopicPartition(config.changelogTopic(store), partition);
-        OptionalLong needed = needed(changelog);
-        if (needed.isPresent() && needed.getAsLong() < beginning) {
-            onDeleted(config, changelog, needed.getAsLong(), beginning, "which store " + store.name() + " needs");
-        }
-        if (needed.orElse(-1) < beginning) {
-            try {
-                record(changelog, beginning, nowMs);
-            } catch (LogAccessFailure | CommitFailure e) {
-                onFailure(e);
+        var changelog = new TopicPartition(config.changelogTopic(store.spec()), partition);
+        Map<String, String> entries = entries();
+        List<Long> needed = numbers(entries, NEEDED, changelog);
+        List<Long> lost = numbers(entries, LOST, changelog);
+        long beginning = plan instanceof RestorePlan.Full full ? full.from() : -1;
+        long first = needed.isEmpty() ? -1 : needed.getFirst();
+        String use = "which store " + store.name() + " needs";
+        if (first >= 0 && first < beginning && (lost.isEmpty() || lost.getFirst() < beginning)) {
+            OptionalLong timeMs = config.acceptsLostState() ? OptionalLong.empty() : latestMs.get();
+            if (timeMs.isEmpty()) {
+                onDeleted(config, changelog, first, beginning, use);
+                recordIfAllowed(NEEDED, changelog, List.of(beginning), nowMs);
+            } else {
+                lost = List.of(plan.to(), timeMs.getAsLong());
+                recordIfAllowed(LOST, changelog, lost, nowMs);
+                log.warn(
+                        "Retention has deleted records of {}, so queries of store {} may lack its windows up to {}",
+                        changelog,
+                        store.name(),
+                        Instant.ofEpochMilli(timeMs.getAsLong()));
             }
+        } else if (first < 0 && beginning >= 0) {
+            recordIfAllowed(NEEDED, changelog, List.of(beginning), nowMs);
+        }
+        if (!lost.isEmpty() && config.acceptsLostState()) {
+            log.warn("Results may lack the windows that retention has deleted from {}", changelog);
+            recordIfAllowed(NEEDED, changelog, List.of(Math.max(first, logClient.beginningOffset(changelog))), nowMs);
+            recordIfAllowed(LOST, changelog, List.of(), nowMs);
+        } else if (!lost.isEmpty()) {
+            long end = logClient.beginningOffset(changelog);
+            long from = first < end ? Math.max(0, first) : 0;
+            store.time().setLostUpTo(lost.getLast(), () -> onDeleted(config, changelog, from, end, use));
         }
     }
 
@@ -135,22 +168,36 @@ public final class CappedChangelogs {
         long needed = logClient.offsetForTime(changelog, neededMs);
         // Needed records may have preceded the first one. The last ones may hold the stream time of their store.
         if (needed > logClient.beginningOffset(changelog) && needed < logClient.endOffset(changelog)) {
-            record(changelog, needed, nowMs);
+            record(NEEDED, changelog, List.of(needed), nowMs);
             logClient.deleteBefore(Map.of(changelog, Math.min(needed, logClient.offsetForTime(changelog, beforeMs))));
         }
     }
 
-    private OptionalLong needed(TopicPartition changelog) {
-        String[] entry = entries().getOrDefault(key(changelog.toString()), "").split(" ");
-        return entry.length == 2 && entry[0].equals(logClient.topicId(changelog.topic()))
-                ? OptionalLong.of(Long.parseLong(entry[1]))
-                : OptionalLong.empty();
+    /** Returns the numbers of an entry, or none if it is missing or belongs to an earlier topic. */
+    private List<Long> numbers(Map<String, String> entries, String kind, TopicPartition changelog) {
+        String[] entry = entries.getOrDefault(key(kind + changelog), "").split(" ");
+        return entry.length >= 2 && entry[0].equals(logClient.topicId(changelog.topic()))
+                ? Stream.of(entry).skip(1).map(Long::valueOf).toList()
+                : List.of();
     }
 
-    private void record(TopicPartition changelog, long offset, long nowMs) {
-        String entry = logClient.topicId(changelog.topic()) + " " + offset;
+    /** Writes an entry, or deletes it if it has no numbers. */
+    private void record(String kind, TopicPartition changelog, List<Long> numbers, long nowMs) {
+        String entry = numbers.isEmpty()
+                ? ""
+                : numbers.stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(" ", logClient.topicId(changelog.topic()) + " ", ""));
         CompactedTopic.write(
-                logClient, config.applicationId(), definitions, Map.of(key(changelog.toString()), entry), nowMs);
+                logClient, config.applicationId(), definitions, Map.of(key(kind + changelog), entry), nowMs);
+    }
+
+    private void recordIfAllowed(String kind, TopicPartition changelog, List<Long> numbers, long nowMs) {
+        try {
+            record(kind, changelog, numbers, nowMs);
+        } catch (LogAccessFailure | CommitFailure e) {
+            onFailure(e);
+        }
     }
 
     private Map<String, String> entries() {
@@ -173,6 +220,6 @@ public final class CappedChangelogs {
     }
 
     private String key(String name) {
-        return KnownPartitions.PREFIX + config.applicationId() + " needed/" + name;
+        return KnownPartitions.PREFIX + config.applicationId() + " " + name;
     }
 }

@@ -105,7 +105,7 @@ public final class StateUpdater implements AutoCloseable {
         this.config = config;
         this.logClient = logClient;
         this.opener = opener;
-        this.taskStores = new TaskStores(taskPlan, config, logClient, opener);
+        this.taskStores = new TaskStores(topology, taskPlan, config, logClient, opener);
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.layout = layout;
         this.flushIntervalMs = flushIntervalMs;
@@ -431,7 +431,7 @@ public final class StateUpdater implements AutoCloseable {
                 store,
                 opener.onStandbyUpdate(task, store),
                 () -> !isToFollowNow(task),
-                taskStores.check(stores.store(store).spec(), task.partition(), clock.millis()));
+                taskStores.check(stores.store(store), task.partition(), clock.millis()));
         try {
             opener.onStandbyUpdated(task, store, ChangelogRestore.run(stores, store, reader, clock.millis(), progress));
         } catch (SuspendableRestore.Suspended e) {

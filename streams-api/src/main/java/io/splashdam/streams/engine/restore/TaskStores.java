@@ -7,6 +7,7 @@ import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
+import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.log.CappedChangelogs;
@@ -20,6 +21,7 @@ import io.splashdam.streams.engine.stores.own.StoreEnvironment;
 import io.splashdam.streams.engine.stores.own.TaskBackends;
 import io.splashdam.streams.engine.task.DefaultSerdes;
 import io.splashdam.streams.engine.topology.CallStore;
+import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
@@ -57,13 +59,20 @@ public final class TaskStores {
     private final LogClient logClient;
     private final StoreOpener opener;
     private final CappedChangelogs cappedChangelogs;
+    private final LatestWindows latestWindows;
 
-    public TaskStores(TaskPlan taskPlan, EngineConfig config, LogClient logClient, StoreOpener opener) {
+    public TaskStores(
+            ProcessorTopology topology,
+            TaskPlan taskPlan,
+            EngineConfig config,
+            LogClient logClient,
+            StoreOpener opener) {
         this.taskPlan = taskPlan;
         this.config = config;
         this.logClient = logClient;
         this.opener = opener;
         this.cappedChangelogs = new CappedChangelogs(config, logClient, opener.changelogSettings());
+        this.latestWindows = new LatestWindows(topology, taskPlan, logClient, config.applicationId());
     }
 
     /** Returns the heap size that each of the tasks with stores may use. */
@@ -204,7 +213,10 @@ public final class TaskStores {
             StoreSpec spec = opened.store(store).spec();
             try (ChangelogReader changelog = reader(spec, partition, committed)) {
                 RestoreProgress progress = new SuspendableRestore(
-                        store, opener.onRestoreStart(task, store), shouldSuspend, check(spec, partition, nowMs));
+                        store,
+                        opener.onRestoreStart(task, store),
+                        shouldSuspend,
+                        check(opened.store(store), partition, nowMs));
                 ChangelogRestore.Outcome outcome = ChangelogRestore.run(opened, store, changelog, nowMs, progress);
                 opener.onRestored(task, store, outcome);
                 replayed += outcome.records();
@@ -213,13 +225,10 @@ public final class TaskStores {
         return replayed;
     }
 
-    /** Returns an action that fails if a plan would restore a store without some of its windows. */
-    Consumer<RestorePlan> check(StoreSpec store, int partition, long nowMs) {
-        return plan -> {
-            if (plan instanceof RestorePlan.Full full) {
-                cappedChangelogs.expectComplete(store, partition, full.from(), nowMs);
-            }
-        };
+    /** Returns an action that fails if a plan would restore a store without windows that it needs. */
+    Consumer<RestorePlan> check(RawStore store, int partition, long nowMs) {
+        return plan -> cappedChangelogs.check(
+                store, partition, plan, () -> latestWindows.timeMs(store.spec(), partition), nowMs);
     }
 
     /** Opens the changelog of a store for a standby task. */

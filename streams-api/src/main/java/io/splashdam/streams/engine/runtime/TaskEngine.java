@@ -111,7 +111,7 @@ public final class TaskEngine implements AutoCloseable {
         this.inputEnd = new InputEnd(registry, taskExecutor, committer, openWork);
         this.groupRestore = new GroupRestore(
                 taskPlan,
-                new TaskStores(taskPlan, config, logClient, stores),
+                new TaskStores(topology, taskPlan, config, logClient, stores),
                 registry,
                 storeFlush,
                 () -> logClient.committedOffsets(config.applicationId()));

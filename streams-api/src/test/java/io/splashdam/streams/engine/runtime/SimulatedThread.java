@@ -158,7 +158,7 @@ public final class SimulatedThread {
         long nowMs = ports.clock().millis();
         Map<TopicPartition, Long> committed = new HashMap<>(ports.log().committedOffsets(application.id()));
         committed.keySet().retainAll(layout.inputs(id));
-        TaskStores taskStores = new TaskStores(plan, config, ports.log(), ports.stores());
+        TaskStores taskStores = new TaskStores(application.topology(), plan, config, ports.log(), ports.stores());
         taskStores.createChangelogs(subTopology);
         StateStores stores = taskStores.open(
                 subTopology,
@@ -216,7 +216,7 @@ public final class SimulatedThread {
         EngineConfig config = new EngineConfig(id, serdes, OffsetReset.EARLIEST, 0, Long.MAX_VALUE);
         AppMetrics metrics = AppMetrics.unreported(false);
         StoreOpener opener = (task, specs) -> new MemoryBackend(specs.size());
-        TaskStores stores = new TaskStores(TaskPlan.EMPTY, config, null, opener);
+        TaskStores stores = new TaskStores(topology, TaskPlan.EMPTY, config, null, opener);
         TaskBuilder.Environment environment = new TaskBuilder.Environment(
                 id,
                 outputs,
