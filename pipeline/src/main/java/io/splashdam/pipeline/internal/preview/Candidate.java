@@ -68,7 +68,9 @@ final class Candidate implements AutoCloseable {
     /** The stream threads add to it. */
     private final Set<String> notes = new ConcurrentSkipListSet<>();
 
+    /** True if a later preview can continue the log. */
     private boolean isPrepared;
+
     private long reportedNs = System.nanoTime();
 
     /** Opens the log of an earlier preview if this one can continue it, and otherwise an empty log. */
@@ -188,7 +190,14 @@ final class Candidate implements AutoCloseable {
                 instance.apps().forEach(app -> app.limitTimes(cut.times(), timeMs -> noteUnpaired(app.id(), timeMs)));
             }
             replay.processAlone(cut.closesWindows(), () -> report(progress));
-            return instance.summary();
+            PipelineSummary summary = instance.summary();
+            if (continues && summary.applications().stream().anyMatch(each -> each.saved() + each.dropped() > 0)) {
+                // A later preview would report the same differences without their cause.
+                isPrepared = false;
+                notes.add("some records may be late only because an earlier preview has closed their windows;"
+                        + " repeat the preview, which then replays all input");
+            }
+            return summary;
         } catch (PipelineException e) {
             if (e.reason() != PipelineException.Reason.FAILED) {
                 throw e;

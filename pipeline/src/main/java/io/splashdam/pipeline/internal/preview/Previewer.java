@@ -12,12 +12,15 @@ import io.splashdam.pipeline.internal.reset.Cluster;
 import io.splashdam.pipeline.internal.runtime.Failures;
 import io.splashdam.pipeline.internal.runtime.RunSignals;
 import io.splashdam.pipeline.internal.task.SinkDecoder;
+import io.splashdam.streams.engine.pipeline.TopologyOutline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Takes the steps of a preview. Used once, by one thread. */
@@ -49,6 +52,7 @@ public final class Previewer {
                                 .toList(),
                         request.allowed()));
                 notes.addAll(plan.notes());
+                noteOtherWriters(plan);
                 return run(plan, cut, directory);
             }
         } catch (IOException | UncheckedIOException e) {
@@ -91,6 +95,20 @@ public final class Previewer {
                     .sum();
             return new Preview(List.copyOf(topics), List.copyOf(notes), replayed, candidate.continues());
         }
+    }
+
+    /** The live version follows the order that such a writer announces, but the copy has no announcements. */
+    private void noteOtherWriters(PreviewPlan plan) {
+        Set<String> own = new HashSet<>(plan.applicationIds());
+        own.addAll(plan.formerIds());
+        TopologyOutline.announcedOutputs(
+                        live.client(),
+                        (writer, topic) ->
+                                !own.contains(writer) && plan.inputs().contains(topic))
+                .keySet()
+                .forEach(writer -> notes.add("application " + writer
+                        + " writes some of the input. A preview orders its records like those of a producer,"
+                        + " so results that depend on their order may differ for this reason alone"));
     }
 
     private void noteLostRecords(PipelineSummary.Counts counts) {

@@ -37,20 +37,23 @@ final class RowComparison implements AutoCloseable {
 
     /** @param directory takes a temporary file */
     RowComparison(Sides sides, Differences differences, Path directory) {
-        this.further = new Buckets(directory, Update.NUMBERS, sides.maxCount());
+        this.further = new Buckets(
+                directory, Update.NUMBERS, sides.maxCount() + sides.later().maxCount());
         this.sides = sides;
         this.differences = differences;
     }
 
     Preview.Counts compare(Watch watch) throws IOException {
         String topic = sides.candidate().topic();
-        Runnable onRecord = watch.counting("comparing " + topic, sides.maxCount());
+        Runnable onRecord = watch.counting(
+                "comparing " + topic, sides.maxCount() + sides.later().maxCount());
         sides.candidate()
                 .forEach(
                         onRecord,
                         result -> add(sides.mayHaveExpired(result) ? Origin.OLD_CANDIDATE : Origin.CANDIDATE, result));
         sides.settled().forEach(onRecord, result -> add(Origin.SETTLED, result));
         sides.unsettled().forEach(onRecord, result -> add(Origin.UNSETTLED, result));
+        sides.later().forEach(onRecord, result -> add(Origin.LATER, result));
         for (Buckets.Bucket bucket : further.all()) {
             watch.expectNoStop();
             rows.addAll(bucket);

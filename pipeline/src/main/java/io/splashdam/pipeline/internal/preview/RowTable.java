@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * Holds the last value of each key in both versions as a hash, and counts the outcomes. The results of the candidate
- * are added first, then the settled live ones, and then the unsettled ones. Used by one thread.
+ * are added first, then the settled live ones, the unsettled ones and the later ones. Used by one thread.
  */
 final class RowTable implements AutoCloseable {
     /** The hash of a deleted row, and the place of a row that has no record. */
@@ -69,14 +69,16 @@ final class RowTable implements AutoCloseable {
         /** The live topic may no longer have this result of the candidate. */
         OLD_CANDIDATE,
         SETTLED,
-        UNSETTLED
+        UNSETTLED,
+        /** The live version has written it after the cut, to a compacted topic. */
+        LATER
     }
 
     /** Holds what the table needs of a result. */
     record Update(Origin origin, Digest key, long hash, long place, long timestampMs) {
         static final int NUMBERS = 5;
         private static final List<Origin> ORIGINS = List.of(Origin.values());
-        private static final int ORIGIN_BITS = 2;
+        private static final int ORIGIN_BITS = 3;
 
         static Update of(Origin origin, Digest key, Result result) {
             return new Update(origin, key, RowTable.hash(result), placeOf(result), result.timestampMs());
@@ -103,6 +105,7 @@ final class RowTable implements AutoCloseable {
             case CANDIDATE, OLD_CANDIDATE -> addCandidate(slot, update);
             case SETTLED -> replace(slot, Side.LIVE, update);
             case UNSETTLED -> addUnsettled(slot, update);
+            case LATER -> addLater(slot);
         }
         end(slot);
     }
@@ -121,6 +124,13 @@ final class RowTable implements AutoCloseable {
         boolean isEqual =
                 candidate != NONE && (candidate == table.get(slot, Side.LIVE.hash) || candidate == update.hash);
         table.set(slot, FLAGS, table.get(slot, FLAGS) | IS_UNSETTLED | (isEqual ? HAS_BEEN_EQUAL : 0));
+    }
+
+    /** If no live record is left from before the cut, nothing says whether compaction has removed one. */
+    private void addLater(long slot) {
+        if (table.get(slot, Side.LIVE.place) == NONE && table.get(slot, Side.CANDIDATE.hash) != NONE) {
+            table.set(slot, FLAGS, table.get(slot, FLAGS) | IS_UNSETTLED);
+        }
     }
 
     /** Returns true if the table has a key, or fewer keys than a bucket. */

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param settled the live results that come from input before the cut
  * @param unsettled the later live results that may do so
+ * @param later the live results after these, if the topic is compacted. They may have removed the values of the cut
  * @param expiredUpToMs see {@link History#expiredUpToMs}
  */
-record Sides(Results candidate, Results settled, Results unsettled, List<Long> expiredUpToMs) {
+record Sides(Results candidate, Results settled, Results unsettled, Results later, List<Long> expiredUpToMs) {
     /** @param ends null if the live log has no such topic */
     static Sides of(ResultTopic topic, @Nullable ResultEnds ends, InputTopic live, LogClient local, RecordTexts texts) {
         String name = topic.name();
@@ -27,7 +28,7 @@ record Sides(Results candidate, Results settled, Results unsettled, List<Long> e
         var candidate = new Results(local, name, List.of(), Chain.ends(local, name), Map.of(), texts);
         if (ends == null) {
             var none = new Results(log, name, List.of(), List.of(), Map.of(), texts);
-            return new Sides(candidate, none, none, List.of());
+            return new Sides(candidate, none, none, none, List.of());
         }
         if (!log.topicId(name).equals(ends.topicId())) {
             throw new PipelineException(
@@ -36,10 +37,12 @@ record Sides(Results candidate, Results settled, Results unsettled, List<Long> e
         }
         var withdrawn = new Withdrawal(live.records())
                 .skipped(Chain.partitions(log, name).toList(), Map.of(name, ends.topicId()), topic.isTable());
+        List<Long> laterEnds = live.cluster().isCompacted(name) ? Chain.ends(log, name) : ends.complete();
         return new Sides(
                 candidate,
                 new Results(log, name, List.of(), ends.settled(), withdrawn, texts),
                 new Results(log, name, ends.settled(), ends.complete(), withdrawn, texts),
+                new Results(log, name, ends.complete(), laterEnds, Map.of(), texts),
                 new History(live).expiredUpToMs());
     }
 

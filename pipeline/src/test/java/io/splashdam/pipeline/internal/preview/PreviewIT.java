@@ -3,6 +3,7 @@ package io.splashdam.pipeline.internal.preview;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.splashdam.broker.Splashdam;
 import io.splashdam.broker.cluster.TopicPartition;
@@ -21,9 +22,11 @@ import io.splashdam.pipeline.internal.reset.SavedStateFixture;
 import io.splashdam.schemas.serde.SchemaSerdes;
 import io.splashdam.streams.KeyValue;
 import io.splashdam.streams.embedded.Embedded;
+import io.splashdam.streams.embedded.TopicWriter;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.kstream.Async;
 import io.splashdam.streams.kstream.Consumed;
+import io.splashdam.streams.kstream.EmitStrategy;
 import io.splashdam.streams.kstream.Materialized;
 import io.splashdam.streams.kstream.Produced;
 import io.splashdam.streams.kstream.Suppressed;
@@ -132,6 +135,48 @@ class PreviewIT extends SavedStateFixture {
         public Optional<List<String>> declaredKeyFields() {
             return Optional.of(key);
         }
+    }
+
+    @Test
+    void aRecordThatIsLateOnlyForACatchUpIsNamedAndEndsTheCatchingUp() throws Exception {
+        PipelineBuilder closing = pipeline(builder -> in(builder)
+                .groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofHours(1)))
+                .emitStrategy(EmitStrategy.onWindowClose())
+                .reduce(String::concat)
+                .toStream((window, _) -> window.key())
+                .to("out"));
+        process(concatenation(), "a", 2 * HOUR_MS);
+        preview(closing);
+        process(concatenation(), "old", 0);
+
+        assertThat(preview(closing).notes()).anyMatch(note -> note.contains("late only because"));
+        assertThat(preview(closing).topic("out").counts().candidate()).isEqualTo(KEYS);
+    }
+
+    /** The progress is reported after the cut has been read. */
+    @Test
+    void aValueThatCompactionRemovesDuringTheReplayIsNotNew() throws Exception {
+        broker.close();
+        broker = Splashdam.inMemory(Map.of("log.retention.ms", "-1", "log.cleaner.backoff.ms", "20"));
+        broker.client().createTopic("in", 1, Map.of());
+        Map<String, String> eager =
+                Map.of("cleanup.policy", "compact", "segment.ms", "1", "min.cleanable.dirty.ratio", "0");
+        broker.client().createTopic("out", 1, eager);
+        process(concatenation(), "a", 1);
+
+        Preview preview = preview(concatenation(), new PreviewOptions().onProgress(step -> {
+                    if (step.startsWith("replaying")) {
+                        await().until(() -> {
+                            try (var live = TopicWriter.of(broker, "out", TEXT, TEXT)) {
+                                IntStream.range(0, KEYS).forEach(key -> live.write("k" + key, "later"));
+                            }
+                            return !values("out").contains("a");
+                        });
+                    }
+                }));
+
+        assertThat(preview.topic("out").counts()).isEqualTo(new Counts(KEYS, KEYS, 0, 0, 0, 0, KEYS, 0));
     }
 
     @Test
