@@ -89,48 +89,64 @@ public final class CappedChangelogs {
     }
 
     /**
-     * Called before a store is restored.
+     * Called before a store is emptied and restored from the beginning of its changelog.
      *
-     * @param latestMs returns a time that no window in the changelog exceeds, or nothing if the store is refused without any of its windows
-     * @throws StartFailure if the store would lack windows that it is known to need
+     * @param latestMs returns a time that no window in the changelog exceeds, or nothing if the store must have all its windows
+     * @throws StartFailure if the store would lack windows that it must have
      */
-    public void check(RawStore store, int partition, RestorePlan plan, Supplier<OptionalLong> latestMs, long nowMs) {
-        if (!has(store.spec())) {
+    public void expectComplete(
+            StoreSpec store, int partition, RestorePlan.Full plan, Supplier<OptionalLong> latestMs, long nowMs) {
+        if (!has(store)) {
             return;
         }
-        var changelog = new TopicPartition(config.changelogTopic(store.spec()), partition);
+        var changelog = new TopicPartition(config.changelogTopic(store), partition);
         Map<String, String> entries = entries();
         List<Long> needed = numbers(entries, NEEDED, changelog);
         List<Long> lost = numbers(entries, LOST, changelog);
-        long beginning = plan instanceof RestorePlan.Full full ? full.from() : -1;
-        long first = needed.isEmpty() ? -1 : needed.getFirst();
-        String use = "which store " + store.name() + " needs";
-        if (first >= 0 && first < beginning && (lost.isEmpty() || lost.getFirst() < beginning)) {
-            OptionalLong timeMs = config.acceptsLostState() ? OptionalLong.empty() : latestMs.get();
+        if (needed.isEmpty()) {
+            recordIfAllowed(NEEDED, changelog, List.of(plan.from()), nowMs);
+        } else if (needed.getFirst() < plan.from() && (lost.isEmpty() || lost.getFirst() < plan.from())) {
+            OptionalLong timeMs = latestMs.get();
             if (timeMs.isEmpty()) {
-                onDeleted(config, changelog, first, beginning, use);
-                recordIfAllowed(NEEDED, changelog, List.of(beginning), nowMs);
+                onDeleted(config, changelog, needed.getFirst(), plan.from(), useBy(store));
+                recordIfAllowed(NEEDED, changelog, List.of(plan.from()), nowMs);
             } else {
-                lost = List.of(plan.to(), timeMs.getAsLong());
-                recordIfAllowed(LOST, changelog, lost, nowMs);
+                record(LOST, changelog, List.of(plan.to(), timeMs.getAsLong()), nowMs);
                 log.warn(
                         "Retention has deleted records of {}, so queries of store {} may lack its windows up to {}",
                         changelog,
                         store.name(),
                         Instant.ofEpochMilli(timeMs.getAsLong()));
             }
-        } else if (first < 0 && beginning >= 0) {
-            recordIfAllowed(NEEDED, changelog, List.of(beginning), nowMs);
         }
-        if (!lost.isEmpty() && config.acceptsLostState()) {
-            log.warn("Results may lack the windows that retention has deleted from {}", changelog);
-            recordIfAllowed(NEEDED, changelog, List.of(Math.max(first, logClient.beginningOffset(changelog))), nowMs);
-            recordIfAllowed(LOST, changelog, List.of(), nowMs);
-        } else if (!lost.isEmpty()) {
-            long end = logClient.beginningOffset(changelog);
-            long from = first < end ? Math.max(0, first) : 0;
-            store.time().setLostUpTo(lost.getLast(), () -> onDeleted(config, changelog, from, end, use));
+    }
+
+    /** Called before a restored store gets records. Lets it refuse those that need a deleted window, unless the user accepts the loss. */
+    public void guard(RawStore store, int partition, long nowMs) {
+        if (!has(store.spec())) {
+            return;
         }
+        var changelog = new TopicPartition(config.changelogTopic(store.spec()), partition);
+        Map<String, String> entries = entries();
+        List<Long> lost = numbers(entries, LOST, changelog);
+        if (lost.isEmpty()) {
+            return;
+        }
+        long needed = numbers(entries, NEEDED, changelog).stream().findFirst().orElse(0L);
+        long beginning = logClient.beginningOffset(changelog);
+        Runnable refusal =
+                () -> onDeleted(config, changelog, needed < beginning ? needed : 0, beginning, useBy(store.spec()));
+        if (config.acceptsLostState()) {
+            refusal.run();
+            record(NEEDED, changelog, List.of(Math.max(needed, beginning)), nowMs);
+            record(LOST, changelog, List.of(), nowMs);
+        } else {
+            store.time().setLostUpTo(lost.getLast(), refusal);
+        }
+    }
+
+    private static String useBy(StoreSpec store) {
+        return "which store " + store.name() + " needs";
     }
 
     /** Throws a {@link StartFailure} for records that an internal topic has lost, unless the user accepts the loss. */

@@ -431,7 +431,7 @@ public final class StateUpdater implements AutoCloseable {
                 store,
                 opener.onStandbyUpdate(task, store),
                 () -> !isToFollowNow(task),
-                taskStores.check(stores.store(store), task.partition(), clock.millis()));
+                taskStores.check(stores.store(store).spec(), task.partition(), clock.millis()));
         try {
             opener.onStandbyUpdated(task, store, ChangelogRestore.run(stores, store, reader, clock.millis(), progress));
         } catch (SuspendableRestore.Suspended e) {

@@ -7,7 +7,6 @@ import io.splashdam.state.changelog.ChangelogReader;
 import io.splashdam.state.changelog.ChangelogRestore;
 import io.splashdam.state.changelog.RestorePlan;
 import io.splashdam.state.changelog.RestoreProgress;
-import io.splashdam.state.store.RawStore;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.StreamsMetrics;
 import io.splashdam.streams.engine.log.CappedChangelogs;
@@ -213,11 +212,9 @@ public final class TaskStores {
             StoreSpec spec = opened.store(store).spec();
             try (ChangelogReader changelog = reader(spec, partition, committed)) {
                 RestoreProgress progress = new SuspendableRestore(
-                        store,
-                        opener.onRestoreStart(task, store),
-                        shouldSuspend,
-                        check(opened.store(store), partition, nowMs));
+                        store, opener.onRestoreStart(task, store), shouldSuspend, check(spec, partition, nowMs));
                 ChangelogRestore.Outcome outcome = ChangelogRestore.run(opened, store, changelog, nowMs, progress);
+                cappedChangelogs.guard(opened.store(store), partition, nowMs);
                 opener.onRestored(task, store, outcome);
                 replayed += outcome.records();
             }
@@ -226,9 +223,13 @@ public final class TaskStores {
     }
 
     /** Returns an action that fails if a plan would restore a store without windows that it needs. */
-    Consumer<RestorePlan> check(RawStore store, int partition, long nowMs) {
-        return plan -> cappedChangelogs.check(
-                store, partition, plan, () -> latestWindows.timeMs(store.spec(), partition), nowMs);
+    Consumer<RestorePlan> check(StoreSpec store, int partition, long nowMs) {
+        return plan -> {
+            if (plan instanceof RestorePlan.Full full) {
+                cappedChangelogs.expectComplete(
+                        store, partition, full, () -> latestWindows.timeMs(store, partition), nowMs);
+            }
+        };
     }
 
     /** Opens the changelog of a store for a standby task. */
