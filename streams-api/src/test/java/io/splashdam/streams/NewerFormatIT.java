@@ -149,7 +149,7 @@ class NewerFormatIT {
     void newerOffsetIsNotOverwritten(Mode mode) throws Exception {
         var offsets = Map.of(
                 new TopicPartition("in", 0),
-                new OffsetAndMetadata(1, CommitMetadata.NONE.with("@format", 6).encode()));
+                new OffsetAndMetadata(1, CommitMetadata.NONE.with("@format", 7).encode()));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", rig.bootstrap()))) {
             admin.alterConsumerGroupOffsets("app", offsets).all().get();
 

@@ -50,7 +50,7 @@ class NewerPositionsIT {
     void sinkRefusesThem() throws Exception {
         broker.client().createTopic("orders", 1, Map.of());
         var offset =
-                new OffsetAndMetadata(0, CommitMetadata.NONE.with("@format", 6).encode());
+                new OffsetAndMetadata(0, CommitMetadata.NONE.with("@format", 7).encode());
         try (Admin admin = Admin.create(client)) {
             admin.alterConsumerGroupOffsets("app-out", Map.of(new TopicPartition("orders", 0), offset))
                     .all()
