@@ -105,7 +105,7 @@ public final class StateUpdater implements AutoCloseable {
         this.config = config;
         this.logClient = logClient;
         this.opener = opener;
-        this.taskStores = new TaskStores(taskPlan, config, logClient, opener);
+        this.taskStores = new TaskStores(topology, taskPlan, config, logClient, opener);
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.layout = layout;
         this.flushIntervalMs = flushIntervalMs;
