@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.app;
 
 import io.splashdam.streams.engine.group.GroupMemberTasks;
 import io.splashdam.streams.engine.group.GroupTopics;
+import io.splashdam.streams.engine.group.MemberEngines;
 import io.splashdam.streams.engine.localstate.AppStores;
 import io.splashdam.streams.engine.localstate.StateDirectory;
 import io.splashdam.streams.engine.localstate.StorePositions;
@@ -73,7 +74,12 @@ final class Members {
         EngineConfig engineConfig = instance.engineConfig("0", config.threads());
         Context context = new Context(plan, engineConfig);
         GroupMember member = logClient.member(config.applicationId(), number, config.guarantee(), context);
-        TaskEngine engine = new TaskEngine(topology, taskPlan, engineConfig, logClient, opener, member.transaction());
+        var engines = new MemberEngines(
+                taskPlan,
+                plan.bypass(),
+                tasks -> new TaskEngine(topology, tasks, engineConfig, logClient, opener, member.transaction()),
+                layout.repartitions(),
+                logClient);
         StateUpdater stateUpdater = new StateUpdater(
                 config.applicationId() + "-restore-" + number,
                 topology,
@@ -84,7 +90,7 @@ final class Members {
                 layout,
                 config.number("state.flush.interval.ms"),
                 InstantSource.system());
-        return new GroupMemberTasks(name, engine, member, layout, opener, stateUpdater, () -> topics.isOutdated(plan));
+        return new GroupMemberTasks(name, engines, member, layout, opener, stateUpdater, () -> topics.isOutdated(plan));
     }
 
     private final class Context implements GroupMember.Context {

@@ -9,6 +9,7 @@ import io.splashdam.streams.engine.changes.SeparateApplications;
 import io.splashdam.streams.engine.log.LogAccessFailure;
 import io.splashdam.streams.engine.log.LogClient;
 import io.splashdam.streams.engine.log.RepartitionTopics;
+import io.splashdam.streams.engine.plan.Bypass;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.GroupLayout;
@@ -78,8 +79,17 @@ final class TopicWatch implements AutoCloseable {
     private volatile boolean isRequested;
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Holds the tasks for the source topics of one moment. */
-    record Plan(ExecutionPlan execution, TaskPlan tasks, GroupLayout layout, Map<String, Integer> sourcePartitions) {
+    /**
+     * Holds the tasks for the source topics of one moment.
+     *
+     * @param bypass see {@link Bypass#of}; null if there is none
+     */
+    record Plan(
+            ExecutionPlan execution,
+            TaskPlan tasks,
+            @Nullable TaskPlan bypass,
+            GroupLayout layout,
+            Map<String, Integer> sourcePartitions) {
         ProcessorTopology topology() {
             return execution.topology();
         }
@@ -290,8 +300,15 @@ final class TopicWatch implements AutoCloseable {
         plannedLineage = lineage(input);
         plannedNeighbors = input.neighbors();
         discovery.announce(tasks, true);
+        TaskPlan bypass = Bypass.of(execution, count)
+                .map(each -> each.withAddedPartitions(tasks.addedPartitions()))
+                .orElse(null);
         return new Plan(
-                execution, tasks, new GroupLayout(topology, tasks, config.applicationId(), count), sourcePartitions);
+                execution,
+                tasks,
+                bypass,
+                new GroupLayout(topology, tasks, config.applicationId(), count),
+                sourcePartitions);
     }
 
     /** Returns true if an upstream application has changed, or now has more tasks before this one. */

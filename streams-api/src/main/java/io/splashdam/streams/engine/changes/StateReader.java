@@ -170,7 +170,10 @@ public final class StateReader {
         if (processed == null) {
             processed = logClient.committedMetadata(applicationId, offsets().keySet()).entrySet().stream()
                     .filter(each -> !each.getValue().equals(CommitMetadata.NONE.encode()))
-                    .filter(each -> !each.getValue().isEmpty() && offsets().getOrDefault(each.getKey(), 0L) > 0)
+                    .filter(each -> !each.getValue().isEmpty())
+                    // Records that have bypassed a repartition topic leave only their time.
+                    .filter(each -> offsets().getOrDefault(each.getKey(), 0L) > 0
+                            || CommitMetadata.decode(each.getValue()).partitionTimeMs() >= 0)
                     .map(each -> each.getKey().topic())
                     .collect(Collectors.toSet());
         }

@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.group;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.GroupMember;
 import io.splashdam.streams.engine.log.RecordSource;
@@ -11,7 +12,11 @@ import io.splashdam.streams.engine.runtime.ShutdownRequest;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.processor.TaskId;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,21 +32,33 @@ import org.slf4j.LoggerFactory;
  *   lost     ─► everything since the last commit is processed again
  * </pre>
  *
+ * <p>While the member has all tasks, another engine can bypass the repartition topics. Its tasks start and stop together.
+ *
  * <p>Owned by a stream thread.
  */
 public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener {
     private static final Logger log = LoggerFactory.getLogger(GroupMemberTasks.class);
 
     private final String name;
-    private final TaskEngine engine;
+    private final MemberEngines engines;
     private final GroupMember member;
     private final GroupLayout layout;
     private final StoreOpener opener;
     private final StateUpdater stateUpdater;
     private final BooleanSupplier isOutdated;
+    private final Set<TaskId> assigned = new HashSet<>();
     private final Set<TaskId> restoring = new HashSet<>();
     /** The tasks whose locks this thread must release. It includes those that have failed to start or to close. */
     private final Set<TaskId> locked = new HashSet<>();
+
+    private TaskEngine engine;
+    private boolean isBypassing;
+    private boolean needsOtherEngine;
+    private boolean hasJoined;
+
+    /** True if the repartition topics had unread records when the stores of all tasks had been restored. */
+    private boolean hasFoundRecords;
+
     /** True after the first assignment by the group. */
     private boolean isMember;
 
@@ -59,7 +76,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
      */
     public GroupMemberTasks(
             String name,
-            TaskEngine engine,
+            MemberEngines engines,
             GroupMember member,
             GroupLayout layout,
             StoreOpener opener,
@@ -67,7 +84,10 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
             BooleanSupplier isOutdated) {
         this.isOutdated = isOutdated;
         this.name = name;
-        this.engine = engine;
+        this.engines = engines;
+        // Most applications have one instance, which then needs no second engine.
+        this.isBypassing = engines.mayBypass();
+        this.engine = engines.create(isBypassing);
         this.member = member;
         this.layout = layout;
         this.opener = opener;
@@ -87,8 +107,11 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     @Override
     public void start() {
         engine.open();
-        stateUpdater.start(member::wakeup);
-        member.join(layout.topics(), this);
+        if (!hasJoined) {
+            hasJoined = true;
+            stateUpdater.start(member::wakeup);
+            member.join(layout.topics(), this);
+        }
     }
 
     @Override
@@ -99,18 +122,85 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         if (lost != null) {
             throw new CommitFailure(lost, null);
         }
-        for (RestoredTask ready = stateUpdater.ready(); ready != null; ready = stateUpdater.ready()) {
-            locked.add(ready.id());
-            opener.followed().remove(ready.id());
-            engine.add(layout.subTopology(ready.id()), ready);
-            ready.offsets().forEach(member::assign);
-            restoring.remove(ready.id());
-            log.info("{}: task {} is running, from offsets {}", name, ready.id(), ready.offsets());
+        if (mayBypass() && restoring.equals(assigned) && !hasFoundRecords) {
+            startTogether();
+        } else if (isBypassing) {
+            needsOtherEngine |= !restoring.isEmpty();
+        } else {
+            startEach();
+            needsOtherEngine |= mayBypass() && restoring.isEmpty() && isDrained();
         }
         // As in Kafka Streams, a state listener sees a rebalance even if this member has no task to restore.
         boolean isSettled = isMember && restoring.isEmpty() && !hasRebalanced;
         hasRebalanced = false;
         return isSettled;
+    }
+
+    private boolean mayBypass() {
+        return engines.mayBypass() && assigned.size() == layout.tasks().size();
+    }
+
+    /** Waits until all tasks are restored, because only their offsets show whether the repartition topics are drained. */
+    private void startTogether() {
+        List<RestoredTask> ready = stateUpdater.peekReady();
+        if (ready.size() < assigned.size()) {
+            return;
+        }
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        ready.forEach(task -> offsets.putAll(task.offsets()));
+        hasFoundRecords = !engines.areDrained(partition -> offsets.getOrDefault(partition, 0L));
+        needsOtherEngine = isBypassing == hasFoundRecords;
+        if (isBypassing && !hasFoundRecords) {
+            ready.forEach(_ -> take(Objects.requireNonNull(stateUpdater.ready())));
+            engine.addAll(ready);
+            offsets.keySet().removeAll(engines.repartitions());
+            offsets.forEach(member::assign);
+            log.info(
+                    "{}: all tasks are running, and pass repartitioned records in memory, from offsets {}",
+                    name,
+                    offsets);
+        }
+    }
+
+    private void startEach() {
+        for (RestoredTask ready = stateUpdater.ready(); ready != null; ready = stateUpdater.ready()) {
+            take(ready);
+            engine.add(layout.subTopology(ready.id()), ready);
+            ready.offsets().forEach(member::assign);
+            log.info("{}: task {} is running, from offsets {}", name, ready.id(), ready.offsets());
+        }
+    }
+
+    private void take(RestoredTask ready) {
+        locked.add(ready.id());
+        opener.followed().remove(ready.id());
+        restoring.remove(ready.id());
+    }
+
+    /** Asks the log only if the consumer knows of no further input. */
+    private boolean isDrained() {
+        return canCommit()
+                && engine.isAtRest()
+                && !member.hasBacklog()
+                && engines.areDrained(engine.inputOffsets()::committed);
+    }
+
+    @Override
+    public boolean needsOtherEngine() {
+        return needsOtherEngine;
+    }
+
+    @Override
+    public void replaceEngine() {
+        member.suspend(assigned);
+        engine.close();
+        locked.forEach(opener::release);
+        locked.clear();
+        isBypassing = !isBypassing;
+        needsOtherEngine = false;
+        hasFoundRecords &= !isBypassing;
+        engine = engines.create(isBypassing);
+        assigned.stream().filter(restoring::add).forEach(stateUpdater::restoreActive);
     }
 
     private ShutdownRequest commitAndStop() {
@@ -132,6 +222,8 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         if (!tasks.isEmpty()) {
             log.info("{}: assigned tasks {}", name, tasks);
         }
+        assigned.addAll(tasks);
+        hasFoundRecords &= tasks.isEmpty();
         restoring.addAll(tasks);
         tasks.forEach(stateUpdater::restoreActive);
     }
@@ -141,7 +233,12 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         log.info("{}: revoked tasks {}", name, tasks);
         Set<TaskId> running = new HashSet<>(engine.running().ids());
         running.retainAll(tasks);
-        if (!running.isEmpty()) {
+        assigned.removeAll(tasks);
+        if (!running.isEmpty() && isBypassing) {
+            engine.commitIfNeeded();
+            member.suspend(assigned);
+            needsOtherEngine = true;
+        } else if (!running.isEmpty()) {
             engine.commitIfNeeded();
             for (TaskId task : running) {
                 engine.remove(task);

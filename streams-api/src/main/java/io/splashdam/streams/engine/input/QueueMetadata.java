@@ -40,6 +40,9 @@ final class QueueMetadata {
     private long endMark;
     private boolean isOfEarlierEnd;
 
+    /** The times of the task at the last commit of a bypassed partition. */
+    private @Nullable CommitMetadata bypassedTimes;
+
     QueueMetadata(Task task, InputOrder order, Lanes lanes, PartitionClock clock, @Nullable InputHold hold) {
         this.task = task;
         this.order = order;
@@ -70,6 +73,9 @@ final class QueueMetadata {
      * @param unpositioned the lane of {@link PositionHeader#NO_WRITER}, or null if there is none
      */
     CommitMetadata toCommit(long offset, long reportedRow, boolean isSplit, @Nullable Lane unpositioned) {
+        if (order.isBypassed()) {
+            return ofBypassed();
+        }
         CommitMetadata metadata = clock.addEntries(task.commitMetadata(clock.partitionTimeMs()));
         metadata = hold == null ? metadata : hold.addEntry(metadata);
         metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
@@ -100,6 +106,25 @@ final class QueueMetadata {
                 ? metadata.with(MergeState.BEHIND, reachedMs)
                 : metadata;
         return metadata.withOrder(new MergeState(lowerBound, clock.outputTimes(), writers).encode());
+    }
+
+    /** Returns what a task with this input has committed before it gets its first record or promise. */
+    private CommitMetadata ofBypassed() {
+        CommitMetadata metadata = clock.addEntries(task.commitMetadata(task.streamTimeMs()));
+        metadata = endMark > 0 ? metadata.with(EndMarks.ENTRY, endMark) : metadata;
+        return metadata.withOrder(new MergeState(Position.FIRST, clock.outputTimes(), new TreeMap<>()).encode());
+    }
+
+    /**
+     * Returns true if the unchanged offset of a bypassed partition has to be committed with new metadata.
+     *
+     * @param hasGotRecords true if records have been passed in memory since the last call
+     */
+    boolean takeBypassedChange(boolean hasGotRecords) {
+        endMark = isOfEarlierEnd && hasGotRecords ? 0 : endMark;
+        CommitMetadata before = bypassedTimes;
+        bypassedTimes = ofBypassed();
+        return !bypassedTimes.equals(before);
     }
 
     /** Returns the greatest logical time that has been read, including that of a waiting record. */

@@ -76,6 +76,9 @@ public final class RecordDispatcher {
     /** The number of queues that have several lanes. */
     private long splitQueues;
 
+    /** The number of queues that get records. */
+    private long readQueues;
+
     public RecordDispatcher(
             TaskPlan plan,
             EngineConfig config,
@@ -145,6 +148,9 @@ public final class RecordDispatcher {
 
         scanner.setQueues(queues.values());
         splitQueues = queues.values().stream().filter(RecordQueue::isSplit).count();
+        readQueues = queues.values().stream()
+                .filter(queue -> !queue.order().isBypassed())
+                .count();
     }
 
     /** Aligns the tasks of each sub-topology that writes positions. If waits are limited, a slow task must not delay the others. */
@@ -254,7 +260,8 @@ public final class RecordDispatcher {
 
     private boolean isFull(RecordQueue queue) {
         // Skipping begins at the whole share, so a queue that is paused at a half rarely has to read again.
-        long shareBytes = queue.isSplit() ? maxSplitBytes() / 2 : InputMemory.share(MAX_TOTAL_BYTES) / queues.size();
+        long shareBytes =
+                queue.isSplit() ? maxSplitBytes() / 2 : InputMemory.share(MAX_TOTAL_BYTES) / Math.max(1, readQueues);
         return queue.sizeBytes() > Math.min(MAX_QUEUE_BYTES, shareBytes);
     }
 

@@ -101,7 +101,7 @@ public final class RecordQueue {
             lanes.of(writer == order.claimant() ? PositionHeader.NO_WRITER : writer)
                     .awaitPromises(clock);
         }
-        if (!isSplit) {
+        if (!isSplit && !order.isBypassed()) {
             Lane only = lanes.of(PositionHeader.NO_WRITER);
             if (order.isOrdered() && !context.knowsCurrentEnds()) {
                 only.awaitPromises(clock);
@@ -220,8 +220,9 @@ public final class RecordQueue {
         reportedRow = firstRow;
         isDrained = false;
         lanes.startAt(offset);
-        Map<Long, MergeState.Progress> writers =
-                isResumed ? MergeState.decode(committed.order()).writers() : Map.of();
+        Map<Long, MergeState.Progress> writers = isResumed && !order.isBypassed()
+                ? MergeState.decode(committed.order()).writers()
+                : Map.of();
         writers.keySet().forEach(lanes::of);
         // Even if the order is no longer needed, some records behind the offset have been processed.
         isSplit |= lanes.all().size() > 1 || writers.values().stream().anyMatch(each -> each.nextRow() > firstRow);
@@ -238,6 +239,11 @@ public final class RecordQueue {
 
     public CommitMetadata commitMetadata(long offset) {
         return metadata.toCommit(offset, reportedRow, isSplit, unpositioned);
+    }
+
+    /** See {@link QueueMetadata#takeBypassedChange}. */
+    public boolean takeBypassedChange(boolean hasGotRecords) {
+        return metadata.takeBypassedChange(hasGotRecords);
     }
 
     /** Returns the offset to commit. */
@@ -343,7 +349,7 @@ public final class RecordQueue {
 
     /** Returns true if the source has read all records that the partition had at the last fetch. */
     boolean isReadToEnd() {
-        return context.isReadToEnd(partition(), false);
+        return order.isBypassed() || context.isReadToEnd(partition(), false);
     }
 
     /** Returns true if records of a lane have to be read again. */

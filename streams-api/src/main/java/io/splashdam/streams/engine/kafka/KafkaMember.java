@@ -147,6 +147,15 @@ abstract class KafkaMember extends KafkaSource implements GroupMember {
         open.pause(partitions);
     }
 
+    @Override
+    public void suspend(Set<TaskId> tasks) {
+        List<TopicPartition> partitions =
+                tasks.stream().flatMap(task -> inputs(task).stream()).toList();
+        partitions.forEach(this::removePartition);
+        Set<TopicPartition> owned = consumer().assignment();
+        consumer().pause(partitions.stream().filter(owned::contains).toList());
+    }
+
     /** Reports those of the tasks as assigned that are new. */
     void activate(Set<TaskId> tasks) {
         Set<TaskId> added = new TreeSet<>(tasks);

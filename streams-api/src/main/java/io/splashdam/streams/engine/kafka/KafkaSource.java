@@ -398,6 +398,7 @@ class KafkaSource implements RecordSource {
         assigned.remove(partition);
         toSeek.remove(partition);
         positions.remove(partition);
+        slices.discard(KafkaOffsets.fromKafka(partition));
         fetched.removeIf(fetchedRecords -> fetchedRecords.partition().equals(partition));
     }
 

@@ -2,6 +2,7 @@ package io.splashdam.streams.engine.log;
 
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.serde.Codec;
+import io.splashdam.streams.processor.TaskId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -171,6 +172,11 @@ class BoundedSource implements RecordSource {
         @Override
         public void join(Collection<String> topics, Listener listener) {
             member.join(topics, listener);
+        }
+
+        @Override
+        public void suspend(Set<TaskId> tasks) {
+            member.suspend(tasks);
         }
 
         @Override

@@ -80,6 +80,9 @@ public interface GroupMember extends RecordSource {
     /** Joins the group. After that, each poll may call the listener. Must be called once, before the first poll. */
     void join(Collection<String> topics, Listener listener);
 
+    /** Stops reading the partitions of tasks that this member keeps, until they are {@linkplain #assign assigned} again. */
+    void suspend(Set<TaskId> tasks);
+
     /** Returns a transaction that the group coordinator rejects if this member has been removed from the group. */
     OutputTransaction transaction();
 

@@ -35,8 +35,20 @@ public record InputOrder(
         TABLE,
         /** A repartition topic with blocks. */
         PACKED,
+        /** A repartition topic whose records are passed in memory. It is not read, but its offsets keep the times of its tasks. */
+        BYPASSED,
+
         /** A repartition topic in the format of Kafka Streams. */
         REPARTITION
+    }
+
+    /** Describes a partition of a repartition topic whose records are passed in memory. */
+    public static InputOrder bypassed(String topic, TopicPartition partition) {
+        return new InputOrder(topic, partition, Kind.BYPASSED, false, List.of(), 0, null, false, 0, 0, -1);
+    }
+
+    public boolean isBypassed() {
+        return kind == Kind.BYPASSED;
     }
 
     public boolean refusesBlocks() {

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupLayout {
     private final Map<TaskId, List<TopicPartition>> inputs = new TreeMap<>();
     private final Map<TopicPartition, TaskId> readers = new HashMap<>();
+    private final Set<TopicPartition> repartitions = new HashSet<>();
     private final String applicationId;
     private final int outputPartitions;
     private final int orderedWriters;
@@ -67,7 +68,11 @@ public final class GroupLayout {
                     String inLog = ExchangeMode.TOPIC.topic(topology, applicationId, topic);
                     int count = partitionCount.applyAsInt(inLog);
                     for (int partition = 0; partition < count; partition++) {
-                        add(new TaskId(subTopology.id(), partition), new TopicPartition(inLog, partition));
+                        TopicPartition input = new TopicPartition(inLog, partition);
+                        add(new TaskId(subTopology.id(), partition), input);
+                        if (topology.isRepartition(topic)) {
+                            repartitions.add(input);
+                        }
                     }
                 }
             }
@@ -91,6 +96,11 @@ public final class GroupLayout {
     /** Returns all tasks of the application. */
     public Set<TaskId> tasks() {
         return inputs.keySet();
+    }
+
+    /** Returns the partitions of all repartition topics. */
+    public Set<TopicPartition> repartitions() {
+        return repartitions;
     }
 
     /** Returns the tasks that have stores. */

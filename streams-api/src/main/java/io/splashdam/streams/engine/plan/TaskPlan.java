@@ -82,6 +82,24 @@ public record TaskPlan(
         return new TaskPlan(groups, partitions, repartitionPartitionCounts, addedPartitions, kept, counts);
     }
 
+    /** Returns a copy whose tasks exchange their records in memory, and keep an order that is planned for that. */
+    TaskPlan inMemory(ProcessorTopology topology, OrderPlan kept, ToIntFunction<String> partitionCount) {
+        Map<Vertex, Integer> counts = new HashMap<>(withOrder(kept, partitionCount).upstreamTasks);
+        partitions.forEach((id, tasks) -> counts.replace(kept.vertex(id), tasks));
+        return new TaskPlan(
+                groups(topology, ordered(topology)),
+                partitions,
+                repartitionPartitionCounts,
+                addedPartitions,
+                kept,
+                counts);
+    }
+
+    /** Returns true if different sub-topologies exchange records in memory. */
+    public boolean connectsTasks() {
+        return groups.stream().anyMatch(group -> group.size() > 1);
+    }
+
     /** Returns the numbers of the tasks whose records the reader of a topic merges. */
     public List<Long> awaitedWriters(String topic) {
         return order.awaitedWriters(topic).stream()

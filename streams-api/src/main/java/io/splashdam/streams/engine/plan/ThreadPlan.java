@@ -12,9 +12,10 @@ public record ThreadPlan(Setting setting, ProcessorTopology topology, TaskPlan t
      * @param count {@code num.stream.threads}
      * @param hasGroups true if the log lets instances share their tasks
      * @param isFollowed true if the tasks follow the threads; see {@link TaskLimit#followsThreads}
+     * @param mayBypass true if a thread that has all tasks need not use the repartition topics; see {@link Bypass}
      */
-    public record Setting(int count, boolean hasGroups, boolean isFollowed) {
-        public static final Setting ONE = new Setting(1, false, false);
+    public record Setting(int count, boolean hasGroups, boolean isFollowed, boolean mayBypass) {
+        public static final Setting ONE = new Setting(1, false, false, false);
     }
 
     /** Returns the number of threads that get work if the instance runs alone. */

@@ -162,6 +162,12 @@ public final class StateUpdater implements AutoCloseable {
         }
     }
 
+    /** Returns the tasks that {@link #ready} would return, without taking them. */
+    public synchronized List<RestoredTask> peekReady() {
+        throwIfFailed();
+        return List.copyOf(ready);
+    }
+
     /** Throws the exception with which the restoring thread has failed, if any. */
     public synchronized void throwIfFailed() {
         if (failure instanceof Error error) {

@@ -5,6 +5,7 @@ import io.splashdam.state.cache.CacheSize;
 import io.splashdam.state.store.StateStores;
 import io.splashdam.streams.engine.plan.TaskPlan;
 import io.splashdam.streams.engine.restore.ParallelDatabases;
+import io.splashdam.streams.engine.restore.RestoredTask;
 import io.splashdam.streams.engine.restore.StateUpdater;
 import io.splashdam.streams.engine.restore.TaskStores;
 import io.splashdam.streams.engine.task.Task;
@@ -13,6 +14,7 @@ import io.splashdam.streams.processor.TaskId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -47,12 +49,30 @@ record GroupRestore(
                 }
             }
         }
+        return built(group, isAssigned);
+    }
+
+    /** Builds all tasks of the plan from stores that have been restored. Returns them, upstream tasks first. */
+    List<Task> build(Map<TaskId, RestoredTask> restored, long nowMs) {
         List<Task> upstreamFirst = new ArrayList<>();
-        for (SubTopology subTopology : group) {
-            partitions(subTopology, isAssigned)
-                    .forEach(partition -> upstreamFirst.add(registry.task(new TaskId(subTopology.id(), partition))));
+        for (List<SubTopology> group : taskPlan.groups()) {
+            registry.addLocalPartitions(group);
+            for (SubTopology subTopology : group.reversed()) {
+                partitions(subTopology, _ -> true).forEach(partition -> {
+                    RestoredTask task = Objects.requireNonNull(restored.get(new TaskId(subTopology.id(), partition)));
+                    registry.build(subTopology, partition, task.stores(), nowMs);
+                });
+            }
+            upstreamFirst.addAll(built(group, _ -> true));
         }
         return upstreamFirst;
+    }
+
+    private List<Task> built(List<SubTopology> group, IntPredicate isAssigned) {
+        return group.stream()
+                .flatMap(subTopology -> partitions(subTopology, isAssigned)
+                        .mapToObj(partition -> registry.task(new TaskId(subTopology.id(), partition))))
+                .toList();
     }
 
     private IntStream partitions(SubTopology subTopology, IntPredicate isAssigned) {

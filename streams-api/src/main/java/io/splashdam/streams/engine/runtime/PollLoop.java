@@ -85,6 +85,9 @@ final class PollLoop {
         punctuate();
         LogContext.leaveTask();
         boolean hasRead = poll(maxWaitMs);
+        if (tasks.needsOtherEngine()) {
+            return;
+        }
         if (committer.isCommitting()) {
             committer.finishCommitIfComplete();
             schedule.onAwaited(clock.millis());

@@ -194,10 +194,16 @@ public final class StreamThread {
      */
     private boolean runUntilClosed() {
         try {
-            engine.attach(source, cacheLimit, background);
-            engine.punctuate(clock.millis());
-            tasks.start();
+            startEngine();
             loop();
+            while (tasks.needsOtherEngine() && !isClosing) {
+                replanning.begin(engine, isRunningAllTasks);
+                reportRebalancing();
+                tasks.replaceEngine();
+                engine = tasks.engine();
+                startEngine();
+                loop();
+            }
             engine.finishOpenWork();
             engine.commitIfNeeded();
             if (!isClosing) {
@@ -226,6 +232,12 @@ public final class StreamThread {
             }
             return false;
         }
+    }
+
+    private void startEngine() {
+        engine.attach(source, cacheLimit, background);
+        engine.punctuate(clock.millis());
+        tasks.start();
     }
 
     /** Waits for a limited time while the tasks are created again for a new plan. May be called by any thread. */
@@ -267,8 +279,13 @@ public final class StreamThread {
         requests.onNewEngine();
         PollLoop pollLoop =
                 new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions, this::hasMinimumCommit);
-        while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
+        while (!isClosing
+                && !tasks.needsOtherEngine()
+                && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
+            if (tasks.needsOtherEngine()) {
+                return;
+            }
             countTasks();
             dropLog.write(false);
             waitingResults.countIfDue(engine);

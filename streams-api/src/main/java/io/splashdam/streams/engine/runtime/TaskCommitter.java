@@ -182,6 +182,7 @@ public final class TaskCommitter {
             taskExecutor.prepareCommit(() -> registry.timeSlice().flush(commitCycle::flush));
             taskExecutor.sendBlocks();
             registry.dispatcher().commitTimes();
+            registry.addBypassedOffsets(nextOffsets);
             commitOffsets.addTo(nextOffsets);
             boolean hasRead = inputOffsets.differFromCommitted(nextOffsets);
             registry.downstreamTimes().addOffsets(nextOffsets);

@@ -28,6 +28,7 @@ import io.splashdam.streams.engine.topology.Profile;
 import io.splashdam.streams.engine.topology.SubTopology;
 import io.splashdam.streams.processor.TaskId;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -159,28 +160,51 @@ public final class TaskEngine implements AutoCloseable {
 
     /** Adds a restored task and starts it. The engine closes its stores, also after a failure. */
     public void add(SubTopology subTopology, RestoredTask restored) {
-        StateStores opened = restored.stores();
         try {
             committer.finishCommit();
-            registry.build(subTopology, restored.id().partition(), opened, taskExecutor.nowMs());
+            registry.build(subTopology, restored.id().partition(), restored.stores(), taskExecutor.nowMs());
         } finally {
-            if (opened != null && !registry.has(restored.id())) {
-                opened.close();
-            }
+            closeUnlessBuilt(restored);
         }
-        restored.committed().forEach(registry::onStarted);
-        boolean isReset = committer.resume(restored.committed());
-        committer
-                .offsets()
-                .onAdded(
-                        restored.offsets(),
-                        isReset
-                                ? restored.offsets()
-                                : startOffsets.chosenByTime(restored.offsets(), restored.committed()));
-        registry.onReading(restored.offsets(), restored.committed());
+        resume(restored.offsets(), restored.committed());
         storeFlush.onChanged(restored.replayed());
         runByIds();
         taskExecutor.restoreCalls();
+    }
+
+    /**
+     * Starts all tasks of a plan that bypasses its repartition topics. They cannot be removed. The engine closes their stores, also
+     * after a failure.
+     */
+    public void addAll(List<RestoredTask> restored) {
+        Map<TaskId, RestoredTask> byId = new HashMap<>();
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        Map<TopicPartition, Long> committed = new HashMap<>();
+        for (RestoredTask task : restored) {
+            byId.put(task.id(), task);
+            offsets.putAll(task.offsets());
+            committed.putAll(task.committed());
+            storeFlush.onChanged(task.replayed());
+        }
+        try {
+            run(groupRestore.build(byId, taskExecutor.nowMs()));
+        } finally {
+            restored.forEach(this::closeUnlessBuilt);
+        }
+        resume(offsets, committed);
+    }
+
+    private void closeUnlessBuilt(RestoredTask restored) {
+        if (restored.stores() instanceof StateStores opened && !registry.has(restored.id())) {
+            opened.close();
+        }
+    }
+
+    private void resume(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> committed) {
+        committed.forEach(registry::onStarted);
+        boolean isReset = committer.resume(committed);
+        committer.offsets().onAdded(offsets, isReset ? offsets : startOffsets.chosenByTime(offsets, committed));
+        registry.onReading(offsets, committed);
     }
 
     /** Closes and removes a task. It must not have uncommitted work. */
@@ -269,6 +293,11 @@ public final class TaskEngine implements AutoCloseable {
     /** Returns true if records have been added and not processed. */
     public boolean hasQueued() {
         return dispatcher().hasQueued();
+    }
+
+    /** Returns true if all that has been read is processed and committed. */
+    public boolean isAtRest() {
+        return !hasUncommitted() && !committer.isCommitting() && !hasQueued() && !isFilling();
     }
 
     /** Returns true if {@link #processTimeSlice} would process a record. */

@@ -73,6 +73,9 @@ final class TaskRegistry {
     private final DownstreamTimes downstreamTimes = new DownstreamTimes();
     private final ReplayTopic replayTopic;
 
+    /** The queues that only commit for a repartition topic, with the partitions that take their place. */
+    private final Map<RecordQueue, LocalPartition> bypassed = new LinkedHashMap<>();
+
     TaskRegistry(
             ProcessorTopology topology,
             TaskPlan taskPlan,
@@ -118,7 +121,7 @@ final class TaskRegistry {
      * are built.
      */
     void addLocalPartitions(List<SubTopology> group) {
-        if (config.exchange() != ExchangeMode.LOCAL) {
+        if (!isInMemory()) {
             return;
         }
         for (SubTopology subTopology : group) {
@@ -134,6 +137,10 @@ final class TaskRegistry {
         }
     }
 
+    private boolean isInMemory() {
+        return config.exchange() == ExchangeMode.LOCAL || taskPlan.connectsTasks();
+    }
+
     /** Builds a task. {@code opened} contains its restored stores, or is null if the task has none. */
     void build(SubTopology subTopology, int partition, @Nullable StateStores opened, long nowMs) {
         TaskBuilder.Environment environment = new TaskBuilder.Environment(
@@ -146,7 +153,7 @@ final class TaskRegistry {
                 config.isCaching(),
                 stores.isTemporary(),
                 config.exchange().omitsValues(),
-                config.exchange() == ExchangeMode.LOCAL ? localPartitions : null,
+                isInMemory() ? localPartitions : null,
                 this::logTopic,
                 topic -> topicIds.computeIfAbsent(topic, logClient::topicId),
                 takesReplays() ? replayTopic::create : null,
@@ -217,7 +224,14 @@ final class TaskRegistry {
     private void connect(Task task, SubTopology subTopology, SourceNode source, String topic) {
         int partition = task.id().partition();
         List<LocalPartition> local = localPartitions.of(topic);
-        if (local != null && partition < local.size()) {
+        if (local != null && partition < local.size() && config.exchange().hasTopics()) {
+            local.get(partition).setReader(task.source(topic));
+            TopicPartition unread = new TopicPartition(logTopic(topic), partition);
+            RecordQueue queue = new RecordQueue(task, InputOrder.bypassed(topic, unread), context, null);
+            queues.put(unread, queue);
+            queue.clock().connect(task.clock(), source.name(), order());
+            bypassed.put(queue, local.get(partition));
+        } else if (local != null && partition < local.size()) {
             local.get(partition).setReader(task.source(topic));
             downstreamTimes.add(
                     task,
@@ -244,6 +258,15 @@ final class TaskRegistry {
             queues.put(read, queue);
             queue.clock().connect(task.clock(), source.name(), order());
         }
+    }
+
+    /** Adds to the offsets of a commit those of the bypassed partitions whose tasks have new times. */
+    void addBypassedOffsets(Map<TopicPartition, Long> nextOffsets) {
+        bypassed.forEach((queue, local) -> {
+            if (queue.takeBypassedChange(local.takeUse())) {
+                nextOffsets.put(queue.partition(), queue.position());
+            }
+        });
     }
 
     /** Gives tasks a clock if their time depends on watermarks or on holds. */

@@ -14,7 +14,7 @@ public interface ThreadTasks {
     /** Returns the source of the tasks' records. */
     RecordSource source();
 
-    /** Starts the work. Called once. */
+    /** Starts the work. Called once for each engine. */
     void start();
 
     /** Starts tasks that have been restored. Returns true if all assigned tasks are running. */
@@ -35,6 +35,14 @@ public interface ThreadTasks {
     default boolean isOutdated() {
         return false;
     }
+
+    /** Returns true if the engine must not be used any more, and {@link #replaceEngine} has to be called. All its work is committed. */
+    default boolean needsOtherEngine() {
+        return false;
+    }
+
+    /** Closes the engine, and creates another one for the same source. {@link #start} is called again afterwards. */
+    default void replaceEngine() {}
 
     /** Returns true while another instance runs the tasks, so that there is nothing to read. */
     default boolean isStandby() {

@@ -286,7 +286,18 @@ public final class AppSettings {
                 new ThreadPlan.Setting(
                         threads(),
                         logClient.hasGroups(),
-                        isOn("tasks.follow.threads") && exchange().isEmpty()));
+                        isOn("tasks.follow.threads") && exchange().isEmpty(),
+                        mayBypass(logClient)));
+    }
+
+    /** Interceptors and partitioners expect to see the repartitioned records. */
+    private boolean mayBypass(LogClient logClient) {
+        return logClient.hasGroups()
+                && threads() == 1
+                && exchange().isEmpty()
+                && !logClient.isIntercepted()
+                && !logClient.hasOwnPartitioner()
+                && !Profile.isKafkaStreams();
     }
 
     /** Returns the times between commits. A backlog or a bounded run lengthens them, unless the user or Kafka Streams has fixed the interval. */

@@ -35,6 +35,7 @@ public final class LocalPartition {
     private @Nullable TaskInput reader;
     private @Nullable LongConsumer queue;
     private int delivered;
+    private boolean hasGotRecords;
 
     LocalPartition(LocalPartitions all, int index, TopicPartition partition, Delivery delivery) {
         this.delivery = delivery;
@@ -46,6 +47,13 @@ public final class LocalPartition {
     /** Sets the input of the task that reads this partition. Must be called before the first record is added. */
     public void setReader(TaskInput input) {
         reader = input;
+    }
+
+    /** Returns true if the reader has got a record since the last call. */
+    public boolean takeUse() {
+        boolean isUsed = hasGotRecords;
+        hasGotRecords = false;
+        return isUsed;
     }
 
     boolean isQueued() {
@@ -72,6 +80,7 @@ public final class LocalPartition {
     /** Lets the reading task process a record, without a copy. */
     void pass(Row sent, Field key, Field value, boolean isCleaned) {
         TaskInput input = reader();
+        hasGotRecords = true;
         input.read(sent, key, value, partition, isCleaned);
         input.process();
     }
@@ -134,6 +143,7 @@ public final class LocalPartition {
     private void deliverNext() {
         TaskInput input = reader();
         int row = delivered++;
+        hasGotRecords = true;
         try {
             input.read(pending, row, partition, read[row], readOffsets[row]);
 

@@ -124,6 +124,9 @@ public final class PartitionClock {
     /** Makes a task follow this partition. Watermarks come from a source or pass a repartition topic, and holds pass all topics. */
     public void connect(TaskClock task, String source, OrderPlan plan) {
         plannedLineage = plan.lineage();
+        if (order.isBypassed()) {
+            return;
+        }
         if (watermark != null) {
             task.addInput(watermark);
             watermark.setOwnTopic(hasWriters());
@@ -177,7 +180,7 @@ public final class PartitionClock {
 
     /** Continues from the metadata of the committed offset. */
     public void resume(CommitMetadata metadata) {
-        partitionTimeMs = metadata.partitionTimeMs();
+        partitionTimeMs = order.isBypassed() ? NONE : metadata.partitionTimeMs();
         outputTimes = MergeState.decodeOfTask(metadata.order()).times();
         committedLineage = Lineage.of(metadata);
         if (watermark != null) {

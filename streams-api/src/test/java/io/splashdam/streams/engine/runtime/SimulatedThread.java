@@ -39,6 +39,7 @@ import io.splashdam.streams.errors.ExceptionHandlers;
 import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
@@ -154,6 +155,23 @@ public final class SimulatedThread {
 
     /** Restores a task like the {@link StateUpdater}, and starts it. */
     public void add(TaskId id, GroupLayout layout) {
+        RestoredTask restored = restore(id, layout);
+        engine.add(layout.subTopology(id), restored);
+        restored.offsets().forEach(ports.source()::assign);
+    }
+
+    /** Starts all tasks of a plan that bypasses the repartition topics. */
+    public void addAll(GroupLayout layout) {
+        List<RestoredTask> all =
+                layout.tasks().stream().map(id -> restore(id, layout)).toList();
+        engine.addAll(all);
+        all.stream()
+                .flatMap(task -> task.offsets().entrySet().stream())
+                .filter(offset -> !layout.repartitions().contains(offset.getKey()))
+                .forEach(offset -> ports.source().assign(offset.getKey(), offset.getValue()));
+    }
+
+    private RestoredTask restore(TaskId id, GroupLayout layout) {
         SubTopology subTopology = layout.subTopology(id);
         long nowMs = ports.clock().millis();
         Map<TopicPartition, Long> committed = new HashMap<>(ports.log().committedOffsets(application.id()));
@@ -169,8 +187,7 @@ public final class SimulatedThread {
                 : taskStores.restore(subTopology, id.partition(), stores, nowMs, () -> committed, () -> false);
         Map<TopicPartition, Long> offsets = new StartOffsets(application.topology(), plan, config, ports.log())
                 .of(layout.inputs(id), committed, nowMs);
-        engine.add(subTopology, new RestoredTask(id, stores, replayed, offsets, committed));
-        offsets.forEach(ports.source()::assign);
+        return new RestoredTask(id, stores, replayed, offsets, committed);
     }
 
     /** Commits all work, as before an orderly stop. */

@@ -5,6 +5,7 @@ import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.engine.changes.Neighbors;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
+import io.splashdam.streams.engine.plan.Bypass;
 import io.splashdam.streams.engine.plan.ExchangeMode;
 import io.splashdam.streams.engine.plan.ExecutionPlan;
 import io.splashdam.streams.engine.plan.GroupLayout;
@@ -40,6 +41,16 @@ final class Deployment {
 
     private TaskPlan plan;
     private GroupLayout layout;
+
+    /** Null if the application cannot bypass its repartition topics. */
+    private TaskPlan bypass;
+
+    /** Null unless instances come and go, so that one of them sometimes has all tasks. */
+    private Set<Path> bypassPaths;
+
+    /** The instance that bypasses the repartition topics, or null. */
+    private Instance alone;
+
     private Neighbors neighbors;
     private boolean isStopped;
     private final List<Instance> instances = new ArrayList<>();
@@ -112,9 +123,12 @@ final class Deployment {
             return;
         }
         calls.setCaller(application.id());
+        if (bypassPaths != null && bypass != null) {
+            changeInstances();
+        }
         for (Instance instance : instances) {
             if (instance.thread == null) {
-                if (random.nextInt(6) == 0) {
+                if (alone == null && random.nextInt(6) == 0) {
                     start(instance);
                 }
             } else if (random.nextInt(instance.slowness) == 0) {
@@ -122,6 +136,47 @@ final class Deployment {
             }
         }
         unassigned.removeIf(task -> random.nextBoolean() && assign(task, anyInstance()));
+    }
+
+    /** Lets instances come and go from now on, or keeps them as they are if the argument is null. */
+    void setBypassPaths(Set<Path> paths) {
+        bypassPaths = paths;
+    }
+
+    /** Leaves all tasks to one instance if the repartition topics are drained, or lets the others return. */
+    private void changeInstances() {
+        if (alone != null && random.nextInt(25) == 0) {
+            Trace.print("%s: further instances end the bypass", application.id());
+            if (!laggingPartitions().isEmpty()) {
+                bypassPaths.add(Path.BYPASS_ENDED);
+            }
+            alone.thread.commit();
+            shutDown(alone);
+        } else if (alone == null && random.nextInt(3) == 0 && isDrained()) {
+            stop();
+            resume();
+            if (isDrained()) {
+                startAlone(anyInstance());
+            }
+        }
+    }
+
+    private boolean isDrained() {
+        Map<TopicPartition, Long> committed = log.latestCommittedOffsets(application.id());
+        return log.logEndOffsets(layout.repartitions()).entrySet().stream()
+                .allMatch(end -> end.getValue().equals(committed.getOrDefault(end.getKey(), 0L)));
+    }
+
+    private void startAlone(Instance instance) {
+        Trace.print("%s bypasses its repartition topics", application.id());
+        if (log.logEndOffsets(layout.repartitions()).values().stream().anyMatch(end -> end > 0)) {
+            bypassPaths.add(Path.BYPASS_AFTER_TOPICS);
+        }
+        alone = instance;
+        start(instance);
+        instance.thread.addAll(layout);
+        instance.tasks.addAll(unassigned);
+        unassigned.clear();
     }
 
     /** @param isOn false for bounded runs, in which the wall clock fires no timers */
@@ -143,7 +198,7 @@ final class Deployment {
 
         instance.thread = new SimulatedThread(
                 application,
-                plan,
+                instance == alone ? bypass : plan,
                 new SimulatedThread.Ports(
                         log,
                         instance.source,
@@ -196,7 +251,7 @@ final class Deployment {
         int choice = random.nextInt(3);
         if (choice == 0) {
             crash(instance);
-        } else if (choice == 1 && !instance.tasks.isEmpty()) {
+        } else if (choice == 1 && !instance.tasks.isEmpty() && instance != alone) {
             TaskId task = instance.tasks.remove(random.nextInt(instance.tasks.size()));
             Trace.print("%s: task %s is revoked", application.id(), task);
             instance.thread.remove(task);
@@ -215,6 +270,7 @@ final class Deployment {
         ExecutionPlan planned = pipeline.plan(application.id(), exchanges);
         application = application.with(planned.topology());
         plan = planned.tasks();
+        bypass = Bypass.of(planned, log::partitionCount).orElse(null);
         if (!isLocal()) {
             plan.repartitionPartitionCounts()
                     .forEach((topic, count) ->
@@ -266,6 +322,7 @@ final class Deployment {
     /** Crashes all instances. They start again with {@code processing.order=arrival}. */
     void switchToArrival() {
         instances.stream().filter(instance -> instance.thread != null).forEach(this::crash);
+        bypass = null;
         // Watermarks imply the order.
         plan = application.topology().hasWatermarks() ? plan : application.plan(log);
     }
@@ -282,6 +339,7 @@ final class Deployment {
     private void shutDown(Instance instance) {
         instance.thread.close();
         instance.thread = null;
+        alone = null;
         unassigned.addAll(instance.tasks);
         instance.tasks.clear();
     }

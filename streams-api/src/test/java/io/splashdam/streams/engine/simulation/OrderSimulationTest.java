@@ -9,6 +9,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -116,6 +118,34 @@ class OrderSimulationTest {
     @Tag("soak")
     void manyUndeclaredChainsLoseNoRecord() {
         run(Simulation.FIRST_SEED_OF_CHAINS, SOAK_SEEDS / 4);
+    }
+
+    @Test
+    void instancesThatComeAndGoChangeNoResult() {
+        assertThat(runWithChangingInstances(FEW_SEEDS)).contains(Path.BYPASS_AFTER_TOPICS, Path.BYPASS_ENDED);
+    }
+
+    @Test
+    @Tag("soak")
+    void manyInstancesThatComeAndGoChangeNoResult() {
+        runWithChangingInstances(Integer.getInteger("simulation.seeds", SOAK_SEEDS / 20));
+    }
+
+    private static Set<Path> runWithChangingInstances(int seedsOfEachKind) {
+        return LongStream.of(
+                        1_000_000,
+                        Simulation.FIRST_SEED_WITH_FOREIGN_KEYS,
+                        Simulation.FIRST_SEED_WITH_STAGES,
+                        Simulation.FIRST_SEED_WITH_TABLES,
+                        Simulation.FIRST_SEED_WITH_INPUT_HOLDS,
+                        Simulation.FIRST_SEED_OF_SNAPSHOTS,
+                        Simulation.FIRST_SEED_OF_STOPS,
+                        Simulation.FIRST_SEED_OF_TIMERS,
+                        Simulation.FIRST_SEED_OF_MOVED_KEYS,
+                        Simulation.FIRST_SEED_OF_CHAINS)
+                .mapToObj(first -> run(first, seedsOfEachKind, true))
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
     }
 
     @Test
@@ -248,19 +278,24 @@ class OrderSimulationTest {
 
     /** Returns the paths that any of the seeds has taken. */
     private static Set<Path> run(long firstSeed, int seeds) {
+        return run(firstSeed, seeds, Boolean.getBoolean("simulation.bypass"));
+    }
+
+    private static Set<Path> run(long firstSeed, int seeds, boolean changesInstances) {
         Map<Path, Integer> paths = new EnumMap<>(Path.class);
         long results = 0;
         List<Long> failed = new ArrayList<>();
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             Simulation simulation = null;
             try {
-                simulation = new Simulation(seed);
+                simulation = changesInstances ? new Simulation(seed).withChangingInstances() : new Simulation(seed);
                 results += simulation.run();
                 simulation.paths().forEach(path -> paths.merge(path, 1, Integer::sum));
             } catch (RuntimeException | AssertionError e) {
                 String message = "Seed " + seed + " found: " + e + "\n" + simulation
                         + "\nRepeat with: mvn -pl streams-api -am test -Dtest=OrderSimulationTest"
-                        + " -Dsimulation.seed=" + seed + " -Dsimulation.seeds=1";
+                        + " -Dsimulation.seed=" + seed + " -Dsimulation.seeds=1"
+                        + (changesInstances ? " -Dsimulation.bypass=true" : "");
                 if (System.getProperty("simulation.continue") == null) {
                     throw new AssertionError(message, e);
                 }

@@ -18,5 +18,11 @@ enum Path {
     STOP_HELD,
 
     /** The last application has written results while it had such a hold. */
-    STOP_PASSED
+    STOP_PASSED,
+
+    /** An instance has begun to bypass repartition topics through which records had passed. */
+    BYPASS_AFTER_TOPICS,
+
+    /** A further instance has ended a bypass while input was left. */
+    BYPASS_ENDED
 }

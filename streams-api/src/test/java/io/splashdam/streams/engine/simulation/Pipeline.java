@@ -149,7 +149,7 @@ record Pipeline(
                 ExchangeMode.LOCAL,
                 false,
                 serdes(Serdes.String(), Map.of()),
-                ThreadPlan.Setting.ONE);
+                new ThreadPlan.Setting(1, false, false, true));
         return Planner.layOut(applications.get(id), semantics, moved.catalog(id, this));
     }
 

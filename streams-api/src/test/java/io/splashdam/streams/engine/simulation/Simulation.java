@@ -96,6 +96,8 @@ final class Simulation {
     /** True if only the wait protects the input. It does not cover a snapshot that has begun before a task starts. */
     private boolean arrivesUnsorted;
 
+    private boolean changesInstances;
+
     /** @param seed negative for other serdes than Kafka's: chains of items if it is even, and otherwise kept texts */
     Simulation(long seed) {
         this(seed, 1_800_000_000_000L);
@@ -230,11 +232,19 @@ final class Simulation {
         }
     }
 
+    /** Lets instances come and go while there are faults, so that applications begin and end to bypass their repartition topics. */
+    Simulation withChangingInstances() {
+        changesInstances = !arrivesUnsorted && !(disruption instanceof Deliveries);
+        return this;
+    }
+
     /** Returns the number of results that have been compared. */
     int run() {
         Results expected = scenario.expected();
         try {
+            deployments.forEach(each -> each.setBypassPaths(changesInstances ? paths : null));
             runWithFaults();
+            deployments.forEach(each -> each.setBypassPaths(null));
             while (!unstarted.isEmpty()) {
                 step();
             }
@@ -272,6 +282,12 @@ final class Simulation {
                 append(left, 1 + random.nextInt(maxBurst));
             }
             step();
+            if (changesInstances && disruption.isOver() && random.nextInt(15) == 0) {
+                // A pause of the input drains the repartition topics.
+                for (int quiet = 0; quiet < QUIET_STEPS; quiet++) {
+                    step();
+                }
+            }
             if (scenario.switchesToArrival() && steps == faultySteps / 3) {
                 deployments.getLast().switchToArrival();
             }

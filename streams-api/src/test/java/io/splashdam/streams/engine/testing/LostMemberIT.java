@@ -7,6 +7,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
 import io.splashdam.streams.engine.group.GroupMemberTasks;
+import io.splashdam.streams.engine.group.MemberEngines;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.GroupMember;
 import io.splashdam.streams.engine.log.OutputTransaction;
@@ -24,6 +25,7 @@ import io.splashdam.streams.engine.topology.OffsetReset;
 import io.splashdam.streams.engine.topology.ProcessorTopology;
 import io.splashdam.streams.kstream.Consumed;
 import io.splashdam.streams.kstream.Produced;
+import io.splashdam.streams.processor.TaskId;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Set;
@@ -41,6 +43,9 @@ class LostMemberIT {
     private final class BackAgain implements GroupMember {
         @Override
         public void join(Collection<String> topics, Listener listener) {}
+
+        @Override
+        public void suspend(Set<TaskId> tasks) {}
 
         @Override
         public OutputTransaction transaction() {
@@ -97,7 +102,12 @@ class LostMemberIT {
         GroupMember member = new BackAgain();
         return new GroupMemberTasks(
                 APP,
-                new TaskEngine(topology, taskPlan, config, log, opener, member.transaction()),
+                new MemberEngines(
+                        taskPlan,
+                        null,
+                        plan -> new TaskEngine(topology, plan, config, log, opener, member.transaction()),
+                        Set.of(),
+                        log),
                 member,
                 layout,
                 opener,

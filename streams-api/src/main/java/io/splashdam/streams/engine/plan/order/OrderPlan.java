@@ -31,6 +31,8 @@ public final class OrderPlan {
     /** The plan of {@code processing.order=arrival}: each task takes its records by timestamp, as in Kafka Streams. */
     public static final OrderPlan ARRIVAL = new OrderPlan("", false, List.of());
 
+    private final String applicationId;
+    private final List<OrderedApplication> pipeline;
     private final Chain chain;
     private final PipelineGraph graph;
     private final Observers observers;
@@ -59,6 +61,8 @@ public final class OrderPlan {
     }
 
     public OrderPlan(String applicationId, boolean isLocal, List<OrderedApplication> pipeline, Chain chain) {
+        this.applicationId = applicationId;
+        this.pipeline = pipeline;
         this.chain = chain;
         this.graph = new PipelineGraph(
                 Stream.concat(pipeline.stream(), chain.writers().stream()).toList());
@@ -82,6 +86,14 @@ public final class OrderPlan {
     /** Returns the plan of an application that is not part of a pipeline. */
     public static OrderPlan alone(String applicationId, boolean isLocal, ProcessorTopology topology) {
         return new OrderPlan(applicationId, isLocal, List.of(new OrderedApplication(applicationId, topology, isLocal)));
+    }
+
+    /** Returns the plan with which a thread that has all tasks bypasses the repartition topics. */
+    public OrderPlan inMemory() {
+        List<OrderedApplication> members = pipeline.stream()
+                .map(each -> each.id().equals(applicationId) ? each.inMemory() : each)
+                .toList();
+        return new OrderPlan(applicationId, true, members, chain);
     }
 
     private void findPositionedOutputs(Vertex writer) {

@@ -31,6 +31,14 @@ public record OrderedApplication(
         this(id, topology, isLocal, waitMs, Lineage.hash(topology, isLocal), Map.of(), Set.of(), Set.of());
     }
 
+    /**
+     * Returns the application as its own tasks see it during a bypass. It keeps its lineage, because its commits must be those
+     * that readers expect.
+     */
+    OrderedApplication inMemory() {
+        return new OrderedApplication(id, topology, true, waitMs, lineage, taskCounts, marked, claimed);
+    }
+
     /** Returns true if the application is started separately, so that its operators are unknown. */
     boolean isSummary() {
         return !taskCounts.isEmpty();
