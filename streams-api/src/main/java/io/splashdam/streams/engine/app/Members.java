@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.app;
 
+import io.splashdam.streams.engine.commit.BypassCheck;
 import io.splashdam.streams.engine.group.GroupMemberTasks;
 import io.splashdam.streams.engine.group.GroupTopics;
 import io.splashdam.streams.engine.group.MemberEngines;
@@ -78,8 +79,7 @@ final class Members {
                 taskPlan,
                 plan.bypass(),
                 tasks -> new TaskEngine(topology, tasks, engineConfig, logClient, opener, member.transaction()),
-                layout.repartitions(),
-                logClient);
+                new BypassCheck(logClient, config.applicationId(), layout));
         StateUpdater stateUpdater = new StateUpdater(
                 config.applicationId() + "-restore-" + number,
                 topology,

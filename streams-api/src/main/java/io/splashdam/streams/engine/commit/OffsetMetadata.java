@@ -34,6 +34,7 @@ public final class OffsetMetadata {
     private final LogClient logClient;
     private final Map<TopicPartition, RecordQueue> queues;
     private final DownstreamTimes downstreamTimes;
+    private final boolean isBypassing;
     private final TopicStamps stamps;
     private final ProgressTopic progress;
 
@@ -47,7 +48,9 @@ public final class OffsetMetadata {
             LogClient logClient,
             Outputs outputs,
             Map<TopicPartition, RecordQueue> queues,
-            DownstreamTimes downstreamTimes) {
+            DownstreamTimes downstreamTimes,
+            boolean isBypassing) {
+        this.isBypassing = isBypassing;
         this.applicationId = config.applicationId();
         this.maxCharacters = config.maxMetadataBytes();
         this.logClient = logClient;
@@ -105,7 +108,8 @@ public final class OffsetMetadata {
             RecordQueue queue = resumed.contains(partition) ? queues.get(partition) : null;
             if (queue != null) {
                 CommitMetadata times = downstreamTimes.addTimes(partition, queue.commitMetadata(offset));
-                metadata.put(partition, encode(partition, offset, times));
+                metadata.put(
+                        partition, encode(partition, offset, isBypassing ? times.with(BypassCheck.ENTRY, 1) : times));
             }
         });
         return metadata;

@@ -56,8 +56,14 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     private boolean needsOtherEngine;
     private boolean hasJoined;
 
-    /** True if the repartition topics had unread records when the stores of all tasks had been restored. */
-    private boolean hasFoundRecords;
+    /** What is known about the committed offsets of the tasks that have yet to start. */
+    private Start start = Start.UNKNOWN;
+
+    private enum Start {
+        UNKNOWN,
+        BYPASSING,
+        WITH_TOPICS
+    }
 
     /** True after the first assignment by the group. */
     private boolean isMember;
@@ -122,13 +128,16 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         if (lost != null) {
             throw new CommitFailure(lost, null);
         }
-        if (mayBypass() && restoring.equals(assigned) && !hasFoundRecords) {
+        if (mayBypass() && restoring.equals(assigned) && start != Start.WITH_TOPICS) {
             startTogether();
         } else if (isBypassing) {
             needsOtherEngine |= !restoring.isEmpty();
         } else {
             startEach();
-            needsOtherEngine |= mayBypass() && restoring.isEmpty() && isDrained();
+            if (mayBypass() && restoring.isEmpty() && isCaughtUp()) {
+                start = Start.BYPASSING;
+                needsOtherEngine = true;
+            }
         }
         // As in Kafka Streams, a state listener sees a rebalance even if this member has no task to restore.
         boolean isSettled = isMember && restoring.isEmpty() && !hasRebalanced;
@@ -140,20 +149,26 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         return engines.mayBypass() && assigned.size() == layout.tasks().size();
     }
 
-    /** Waits until all tasks are restored, because only their offsets show whether the repartition topics are drained. */
+    /** Waits until all tasks are restored, because only then are their offsets final. */
     private void startTogether() {
         List<RestoredTask> ready = stateUpdater.peekReady();
         if (ready.size() < assigned.size()) {
             return;
         }
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        ready.forEach(task -> offsets.putAll(task.offsets()));
-        hasFoundRecords = !engines.areDrained(partition -> offsets.getOrDefault(partition, 0L));
-        needsOtherEngine = isBypassing == hasFoundRecords;
-        if (isBypassing && !hasFoundRecords) {
-            ready.forEach(_ -> take(Objects.requireNonNull(stateUpdater.ready())));
+        if (start == Start.UNKNOWN) {
+            Map<TopicPartition, Long> committed = new HashMap<>();
+            ready.forEach(task -> committed.putAll(task.committed()));
+            start = engines.check().continuesBypass(committed) ? Start.BYPASSING : Start.WITH_TOPICS;
+        }
+        needsOtherEngine = isBypassing != (start == Start.BYPASSING);
+        if (isBypassing && !needsOtherEngine) {
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            for (RestoredTask task : ready) {
+                take(Objects.requireNonNull(stateUpdater.ready()));
+                offsets.putAll(task.offsets());
+            }
             engine.addAll(ready);
-            offsets.keySet().removeAll(engines.repartitions());
+            offsets.keySet().removeAll(layout.repartitions());
             offsets.forEach(member::assign);
             log.info(
                     "{}: all tasks are running, and pass repartitioned records in memory, from offsets {}",
@@ -178,11 +193,11 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     }
 
     /** Asks the log only if the consumer knows of no further input. */
-    private boolean isDrained() {
+    private boolean isCaughtUp() {
         return canCommit()
                 && engine.isAtRest()
                 && !member.hasBacklog()
-                && engines.areDrained(engine.inputOffsets()::committed);
+                && engines.check().isCaughtUp(engine.inputOffsets()::committed);
     }
 
     @Override
@@ -198,7 +213,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         locked.clear();
         isBypassing = !isBypassing;
         needsOtherEngine = false;
-        hasFoundRecords &= !isBypassing;
+
         engine = engines.create(isBypassing);
         assigned.stream().filter(restoring::add).forEach(stateUpdater::restoreActive);
     }
@@ -223,7 +238,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
             log.info("{}: assigned tasks {}", name, tasks);
         }
         assigned.addAll(tasks);
-        hasFoundRecords &= tasks.isEmpty();
+
         restoring.addAll(tasks);
         tasks.forEach(stateUpdater::restoreActive);
     }
@@ -234,6 +249,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         Set<TaskId> running = new HashSet<>(engine.running().ids());
         running.retainAll(tasks);
         assigned.removeAll(tasks);
+        start = Start.UNKNOWN;
         if (!running.isEmpty() && isBypassing) {
             engine.commitIfNeeded();
             member.suspend(assigned);

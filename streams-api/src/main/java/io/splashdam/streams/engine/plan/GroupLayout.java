@@ -108,6 +108,11 @@ public final class GroupLayout {
         return stateful;
     }
 
+    /** Returns the partitions that any task reads. */
+    public Set<TopicPartition> inputs() {
+        return readers.keySet();
+    }
+
     /** Returns the partitions that a task reads. */
     public List<TopicPartition> inputs(TaskId task) {
         return inputs.getOrDefault(task, List.of());

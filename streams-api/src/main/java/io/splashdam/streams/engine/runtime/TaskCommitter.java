@@ -68,8 +68,8 @@ public final class TaskCommitter {
 
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
-        this.offsetMetadata =
-                new OffsetMetadata(config, logClient, transaction, registry.queues(), registry.downstreamTimes());
+        this.offsetMetadata = new OffsetMetadata(
+                config, logClient, transaction, registry.queues(), registry.downstreamTimes(), registry.isBypassing());
         this.commitCycle = new CommitCycle(
                 transaction,
                 store -> topology.changelogTopic(config.applicationId(), store),

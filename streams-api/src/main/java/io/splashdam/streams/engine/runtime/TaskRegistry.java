@@ -138,7 +138,12 @@ final class TaskRegistry {
     }
 
     private boolean isInMemory() {
-        return config.exchange() == ExchangeMode.LOCAL || taskPlan.connectsTasks();
+        return config.exchange() == ExchangeMode.LOCAL || isBypassing();
+    }
+
+    /** Returns true if the application has repartition topics, but these tasks do not use them. */
+    boolean isBypassing() {
+        return config.exchange().hasTopics() && taskPlan.connectsTasks();
     }
 
     /** Builds a task. {@code opened} contains its restored stores, or is null if the task has none. */
@@ -224,7 +229,7 @@ final class TaskRegistry {
     private void connect(Task task, SubTopology subTopology, SourceNode source, String topic) {
         int partition = task.id().partition();
         List<LocalPartition> local = localPartitions.of(topic);
-        if (local != null && partition < local.size() && config.exchange().hasTopics()) {
+        if (local != null && partition < local.size() && isBypassing()) {
             local.get(partition).setReader(task.source(topic));
             TopicPartition unread = new TopicPartition(logTopic(topic), partition);
             RecordQueue queue = new RecordQueue(task, InputOrder.bypassed(topic, unread), context, null);

@@ -4,6 +4,7 @@ import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.StateBackend;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.engine.changes.Neighbors;
+import io.splashdam.streams.engine.commit.BypassCheck;
 import io.splashdam.streams.engine.commit.OpenCallsCheck;
 import io.splashdam.streams.engine.plan.Bypass;
 import io.splashdam.streams.engine.plan.ExchangeMode;
@@ -50,6 +51,8 @@ final class Deployment {
 
     /** The instance that bypasses the repartition topics, or null. */
     private Instance alone;
+
+    private int sharedSteps;
 
     private Neighbors neighbors;
     private boolean isStopped;
@@ -143,28 +146,31 @@ final class Deployment {
         bypassPaths = paths;
     }
 
-    /** Leaves all tasks to one instance if the repartition topics are drained, or lets the others return. */
+    /** Leaves all tasks to one instance if a bypass may begin, or lets the others return. */
     private void changeInstances() {
-        if (alone != null && random.nextInt(25) == 0) {
+        if (alone != null && random.nextInt(15) == 0) {
             Trace.print("%s: further instances end the bypass", application.id());
             if (!laggingPartitions().isEmpty()) {
                 bypassPaths.add(Path.BYPASS_ENDED);
             }
             alone.thread.commit();
             shutDown(alone);
-        } else if (alone == null && random.nextInt(3) == 0 && isDrained()) {
+            // The others get tasks before the next bypass can begin.
+            sharedSteps = random.nextInt(40);
+        } else if (alone == null && sharedSteps-- <= 0 && random.nextInt(3) == 0 && mayBypass()) {
             stop();
             resume();
-            if (isDrained()) {
+            if (mayBypass()) {
                 startAlone(anyInstance());
             }
         }
     }
 
-    private boolean isDrained() {
-        Map<TopicPartition, Long> committed = log.latestCommittedOffsets(application.id());
-        return log.logEndOffsets(layout.repartitions()).entrySet().stream()
-                .allMatch(end -> end.getValue().equals(committed.getOrDefault(end.getKey(), 0L)));
+    private boolean mayBypass() {
+        Map<TopicPartition, Long> committed = new HashMap<>(log.latestCommittedOffsets(application.id()));
+        committed.keySet().retainAll(layout.inputs());
+        var check = new BypassCheck(log, application.id(), layout);
+        return check.continuesBypass(committed) || check.isCaughtUp(input -> committed.getOrDefault(input, 0L));
     }
 
     private void startAlone(Instance instance) {

@@ -282,9 +282,9 @@ final class Simulation {
                 append(left, 1 + random.nextInt(maxBurst));
             }
             step();
-            if (changesInstances && disruption.isOver() && random.nextInt(15) == 0) {
-                // A pause of the input drains the repartition topics.
-                for (int quiet = 0; quiet < QUIET_STEPS; quiet++) {
+            if (changesInstances && disruption.isOver() && random.nextInt(30) == 0) {
+                // A pause of the input lets the applications catch up.
+                for (int quiet = 0; quiet < 3 * QUIET_STEPS; quiet++) {
                     step();
                 }
             }

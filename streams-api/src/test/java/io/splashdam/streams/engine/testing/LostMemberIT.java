@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.state.memory.MemoryBackend;
 import io.splashdam.streams.StreamsBuilder;
+import io.splashdam.streams.engine.commit.BypassCheck;
 import io.splashdam.streams.engine.group.GroupMemberTasks;
 import io.splashdam.streams.engine.group.MemberEngines;
 import io.splashdam.streams.engine.log.CommitFailure;
@@ -106,8 +107,7 @@ class LostMemberIT {
                         taskPlan,
                         null,
                         plan -> new TaskEngine(topology, plan, config, log, opener, member.transaction()),
-                        Set.of(),
-                        log),
+                        new BypassCheck(log, APP, layout)),
                 member,
                 layout,
                 opener,
