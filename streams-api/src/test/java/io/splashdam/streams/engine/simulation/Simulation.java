@@ -305,8 +305,8 @@ final class Simulation {
                 append(left, 1 + random.nextInt(maxBurst));
             }
             step();
-            if (changesInstances && disruption.isOver() && random.nextInt(30) == 0) {
-                // A pause of the input lets the applications catch up.
+            if (changesInstances && !hasTimers && disruption.isOver() && random.nextInt(30) == 0) {
+                // A pause of the input lets the applications catch up. It would also let the wall clock fire timers.
                 for (int quiet = 0; quiet < 3 * QUIET_STEPS; quiet++) {
                     step();
                 }
