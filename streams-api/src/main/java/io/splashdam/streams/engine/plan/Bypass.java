@@ -21,21 +21,26 @@ public final class Bypass {
      * @param partitionCount returns the number of partitions of a source topic of any application
      */
     public static Optional<TaskPlan> of(ExecutionPlan plan, ToIntFunction<String> partitionCount) {
-        OrderPlan shared = plan.tasks().order();
-        if (!isWanted(plan) || !shared.isExact()) {
-            return Optional.empty();
-        }
+        return order(plan).map(order -> plan.tasks().inMemory(plan.topology(), order, partitionCount));
+    }
+
+    static boolean isPossible(ExecutionPlan plan) {
+        return order(plan).isPresent();
+    }
+
+    private static Optional<OrderPlan> order(ExecutionPlan plan) {
         ProcessorTopology topology = plan.topology();
-        if (topology.subTopologies().stream().anyMatch(subTopology -> needsTopics(topology, subTopology))) {
+        OrderPlan shared = plan.tasks().order();
+        if (!isWanted(plan)
+                || !shared.isExact()
+                || !TaskPlan.hasConnectedStages(topology)
+                || topology.subTopologies().stream().anyMatch(subTopology -> needsTopics(topology, subTopology))) {
             return Optional.empty();
         }
         OrderPlan order = shared.inMemory();
         // A record whose results have to wait for each other may cause only so many of them.
         boolean hasLimit = topology.repartitions().stream().anyMatch(each -> order.isQueued(each.topic()));
-        return order.isExact() && !hasLimit
-                ? Optional.of(plan.tasks().inMemory(topology, order, partitionCount))
-                        .filter(TaskPlan::connectsTasks)
-                : Optional.empty();
+        return order.isExact() && !hasLimit ? Optional.of(order) : Optional.empty();
     }
 
     private static boolean isWanted(ExecutionPlan plan) {

@@ -126,6 +126,9 @@ public record ExecutionPlan(
                         ? ", and each task can run on another thread or instance.\n"
                         : " on one active instance (exchange=local), because " + reasonForOneInstance() + ".\n");
         text.append("  " + threads().explain() + "\n");
+        if (Bypass.isPossible(this)) {
+            text.append("  While one instance has all tasks, it repartitions in memory.\n");
+        }
         int number = 0;
         List<Stage> stages = stages();
         for (Stage stage : stages) {

@@ -95,6 +95,12 @@ public record TaskPlan(
                 counts);
     }
 
+    /** Returns true if a repartition topic leads from one sub-topology to another. */
+    static boolean hasConnectedStages(ProcessorTopology topology) {
+        return groups(topology, ordered(topology)).size()
+                < topology.subTopologies().size();
+    }
+
     /** Returns true if different sub-topologies exchange records in memory. */
     public boolean connectsTasks() {
         return groups.stream().anyMatch(group -> group.size() > 1);
