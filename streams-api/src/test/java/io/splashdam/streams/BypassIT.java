@@ -16,7 +16,10 @@ import io.splashdam.streams.kstream.TimeWindows;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +103,23 @@ class BypassIT {
                 return repartitionedOffsets() == before;
             });
             assertThat(WordCountAppIT.table(first)).containsEntry("a", expected[0]);
+        }
+    }
+
+    /** A member that the group has removed can still write, until its commit is refused. */
+    @Test
+    void offsetsPassTheAbortedRecordsOfAFormerMember() throws Exception {
+        try (KafkaStreams app = start(WordCountAppIT.wordCount(), "first")) {
+            count(2);
+            Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "transactional.id", "former");
+            try (var former = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+                former.initTransactions();
+                former.beginTransaction();
+                former.send(new ProducerRecord<>(REPARTITION, 0, "a", "a")).get();
+                former.abortTransaction();
+            }
+            assertThat(app.awaitCaughtUp(LONG)).isTrue();
+            count(4);
         }
     }
 

@@ -60,6 +60,7 @@ public final class TaskEngine implements AutoCloseable {
     private final StoreFiller filler;
     private final OpenWork openWork;
     private final InputEnd inputEnd;
+    private final BypassWatch bypassWatch;
     private volatile RunningTasks running = RunningTasks.of(List.of());
     private boolean isOutdated;
 
@@ -110,6 +111,7 @@ public final class TaskEngine implements AutoCloseable {
         this.filler = new StoreFiller(stores.fills(), logClient, registry, taskExecutor, committer);
         this.openWork = new OpenWork(registry, taskExecutor, committer);
         this.inputEnd = new InputEnd(registry, taskExecutor, committer, openWork);
+        this.bypassWatch = new BypassWatch(logClient, registry::bypassedOffsets);
         this.groupRestore = new GroupRestore(
                 taskPlan,
                 new TaskStores(taskPlan, config, logClient, stores),
@@ -356,10 +358,16 @@ public final class TaskEngine implements AutoCloseable {
      */
     void attach(RecordSource source, WorkLimit cacheLimit, Executor background) {
         taskExecutor.attach(source, cacheLimit, background);
+        if (registry.isBypassing()) {
+            bypassWatch.attach(background);
+        }
         source.setOutOfRangePolicy(startOffsets.outOfRange(taskExecutor::nowMs, () -> isOutdated = true));
     }
 
-    /** Returns true if a source topic has been created again, so that a new engine has to continue after a commit. */
+    /**
+     * Returns true if a new engine has to continue after a commit, because a source topic has been created again, or a bypassed
+     * topic has grown.
+     */
     boolean isOutdated() {
         return isOutdated;
     }
@@ -372,6 +380,7 @@ public final class TaskEngine implements AutoCloseable {
      * @throws ProcessingFailure if the user's code throws an exception
      */
     public boolean punctuate(long nowMs) {
+        isOutdated |= bypassWatch.poll(nowMs);
         return taskExecutor.punctuate(nowMs);
     }
 

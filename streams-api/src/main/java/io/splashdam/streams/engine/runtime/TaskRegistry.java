@@ -265,7 +265,14 @@ final class TaskRegistry {
         }
     }
 
-    /** Adds to the offsets of a commit those of the bypassed partitions whose tasks have new times. */
+    /** Returns the offsets of the bypassed partitions, which do not advance. */
+    Map<TopicPartition, Long> bypassedOffsets() {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        bypassed.keySet().forEach(queue -> offsets.put(queue.partition(), queue.position()));
+        return offsets;
+    }
+
+    /** Adds to the offsets of a commit those of the bypassed partitions whose tasks have got records, or have new times. */
     void addBypassedOffsets(Map<TopicPartition, Long> nextOffsets) {
         bypassed.forEach((queue, local) -> {
             if (queue.takeBypassedChange(local.takeUse())) {
