@@ -31,6 +31,11 @@ final class Replanning {
         }
     }
 
+    /** Returns true if tasks have been closed, and the new engine has none yet. */
+    boolean awaitsTasks(TaskEngine engine) {
+        return !replanned.isEmpty() && engine.running().ids().isEmpty();
+    }
+
     /** Called when the thread runs all its tasks, or has ended. */
     void end(TaskEngine engine) {
         engine.heap().release(replanned);

@@ -204,8 +204,11 @@ public final class StreamThread {
                 startEngine();
                 loop();
             }
-            engine.finishOpenWork();
-            engine.commitIfNeeded();
+            // Other members may already own some tasks of an engine that has to be replaced.
+            if (!tasks.needsOtherEngine()) {
+                engine.finishOpenWork();
+                engine.commitIfNeeded();
+            }
             if (!isClosing) {
                 log.info("{}: the inputs of the tasks have changed; they are created again", thread.getName());
                 replanning.begin(engine, isRunningAllTasks);
@@ -289,7 +292,10 @@ public final class StreamThread {
             countTasks();
             dropLog.write(false);
             waitingResults.countIfDue(engine);
-            requests.run(tasks, isRunningAllTasks, this::isPaused);
+            // An engine without tasks would pass every test of a request.
+            if (!replanning.awaitsTasks(engine)) {
+                requests.run(tasks, isRunningAllTasks, this::isPaused);
+            }
             engine.forwardAsyncResults();
             if (tasks.isStandby()) {
                 standBy();
