@@ -146,7 +146,10 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     }
 
     private boolean mayBypass() {
-        return engines.mayBypass() && assigned.size() == layout.tasks().size();
+        // A pattern that matches no topic has no tasks.
+        return engines.mayBypass()
+                && !assigned.isEmpty()
+                && assigned.size() == layout.tasks().size();
     }
 
     /** Waits until all tasks are restored, because only then are their offsets final. */
@@ -194,10 +197,13 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
 
     /** Asks the log only if the consumer knows of no further input. */
     private boolean isCaughtUp() {
-        return canCommit()
-                && engine.isAtRest()
-                && !member.hasBacklog()
-                && engines.check().isCaughtUp(engine.inputOffsets()::committed);
+        if (!canCommit() || !engine.isAtRest() || member.hasBacklog()) {
+            return false;
+        }
+        // Changed stores are committed before the engine is closed. That commit can send rows, so it has to precede the
+        // check.
+        engine.commitIfNeeded();
+        return engine.isAtRest() && engines.check().isCaughtUp(engine.inputOffsets()::committed);
     }
 
     @Override

@@ -116,7 +116,7 @@ final class QueueMetadata {
     }
 
     /**
-     * Returns true if the unchanged offset of a bypassed partition has to be committed with new metadata.
+     * Returns true if the unchanged offset of a bypassed partition has to be committed.
      *
      * @param hasGotRecords true if records have been passed in memory since the last call
      */
@@ -124,7 +124,8 @@ final class QueueMetadata {
         endMark = isOfEarlierEnd && hasGotRecords ? 0 : endMark;
         CommitMetadata before = bypassedTimes;
         bypassedTimes = ofBypassed();
-        return !bypassedTimes.equals(before);
+        // The next owner of a task waits for the open transactions with its offsets.
+        return hasGotRecords || !bypassedTimes.equals(before);
     }
 
     /** Returns the greatest logical time that has been read, including that of a waiting record. */
