@@ -1,5 +1,6 @@
 package io.splashdam.streams.engine.group;
 
+import io.splashdam.broker.cluster.TopicPartition;
 import io.splashdam.streams.engine.log.CommitFailure;
 import io.splashdam.streams.engine.log.GroupMember;
 import io.splashdam.streams.engine.log.RecordSource;
@@ -11,7 +12,11 @@ import io.splashdam.streams.engine.runtime.ShutdownRequest;
 import io.splashdam.streams.engine.runtime.TaskEngine;
 import io.splashdam.streams.engine.runtime.ThreadTasks;
 import io.splashdam.streams.processor.TaskId;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,21 +32,39 @@ import org.slf4j.LoggerFactory;
  *   lost     ─► everything since the last commit is processed again
  * </pre>
  *
+ * <p>While the member has all tasks, another engine can bypass the repartition topics. Its tasks start and stop together.
+ *
  * <p>Owned by a stream thread.
  */
 public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener {
     private static final Logger log = LoggerFactory.getLogger(GroupMemberTasks.class);
 
     private final String name;
-    private final TaskEngine engine;
+    private final MemberEngines engines;
     private final GroupMember member;
     private final GroupLayout layout;
     private final StoreOpener opener;
     private final StateUpdater stateUpdater;
     private final BooleanSupplier isOutdated;
+    private final Set<TaskId> assigned = new HashSet<>();
     private final Set<TaskId> restoring = new HashSet<>();
     /** The tasks whose locks this thread must release. It includes those that have failed to start or to close. */
     private final Set<TaskId> locked = new HashSet<>();
+
+    private TaskEngine engine;
+    private boolean isBypassing;
+    private boolean needsOtherEngine;
+    private boolean hasJoined;
+
+    /** What is known about the committed offsets of the tasks that have yet to start. */
+    private Start start = Start.UNKNOWN;
+
+    private enum Start {
+        UNKNOWN,
+        BYPASSING,
+        WITH_TOPICS
+    }
+
     /** True after the first assignment by the group. */
     private boolean isMember;
 
@@ -59,7 +82,7 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
      */
     public GroupMemberTasks(
             String name,
-            TaskEngine engine,
+            MemberEngines engines,
             GroupMember member,
             GroupLayout layout,
             StoreOpener opener,
@@ -67,7 +90,10 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
             BooleanSupplier isOutdated) {
         this.isOutdated = isOutdated;
         this.name = name;
-        this.engine = engine;
+        this.engines = engines;
+        // Most applications have one instance, which then needs no second engine.
+        this.isBypassing = engines.mayBypass();
+        this.engine = engines.create(isBypassing);
         this.member = member;
         this.layout = layout;
         this.opener = opener;
@@ -87,8 +113,11 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
     @Override
     public void start() {
         engine.open();
-        stateUpdater.start(member::wakeup);
-        member.join(layout.topics(), this);
+        if (!hasJoined) {
+            hasJoined = true;
+            stateUpdater.start(member::wakeup);
+            member.join(layout.topics(), this);
+        }
     }
 
     @Override
@@ -99,18 +128,100 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         if (lost != null) {
             throw new CommitFailure(lost, null);
         }
-        for (RestoredTask ready = stateUpdater.ready(); ready != null; ready = stateUpdater.ready()) {
-            locked.add(ready.id());
-            opener.followed().remove(ready.id());
-            engine.add(layout.subTopology(ready.id()), ready);
-            ready.offsets().forEach(member::assign);
-            restoring.remove(ready.id());
-            log.info("{}: task {} is running, from offsets {}", name, ready.id(), ready.offsets());
+        if (mayBypass() && restoring.equals(assigned) && start != Start.WITH_TOPICS) {
+            startTogether();
+        } else if (isBypassing) {
+            needsOtherEngine |= !restoring.isEmpty();
+        } else {
+            startEach();
+            if (mayBypass() && restoring.isEmpty() && isCaughtUp()) {
+                start = Start.BYPASSING;
+                needsOtherEngine = true;
+            }
         }
         // As in Kafka Streams, a state listener sees a rebalance even if this member has no task to restore.
         boolean isSettled = isMember && restoring.isEmpty() && !hasRebalanced;
         hasRebalanced = false;
         return isSettled;
+    }
+
+    private boolean mayBypass() {
+        // A pattern that matches no topic has no tasks.
+        return engines.mayBypass()
+                && !assigned.isEmpty()
+                && assigned.size() == layout.tasks().size();
+    }
+
+    /** Waits until all tasks are restored, because only then are their offsets final. */
+    private void startTogether() {
+        List<RestoredTask> ready = stateUpdater.peekReady();
+        if (ready.size() < assigned.size()) {
+            return;
+        }
+        if (start == Start.UNKNOWN) {
+            Map<TopicPartition, Long> committed = new HashMap<>();
+            ready.forEach(task -> committed.putAll(task.committed()));
+            start = engines.check().continuesBypass(committed) ? Start.BYPASSING : Start.WITH_TOPICS;
+        }
+        needsOtherEngine = isBypassing != (start == Start.BYPASSING);
+        if (isBypassing && !needsOtherEngine) {
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            for (RestoredTask task : ready) {
+                take(Objects.requireNonNull(stateUpdater.ready()));
+                offsets.putAll(task.offsets());
+            }
+            engine.addAll(ready);
+            offsets.keySet().removeAll(layout.repartitions());
+            offsets.forEach(member::assign);
+            log.info(
+                    "{}: all tasks are running, and pass repartitioned records in memory, from offsets {}",
+                    name,
+                    offsets);
+        }
+    }
+
+    private void startEach() {
+        for (RestoredTask ready = stateUpdater.ready(); ready != null; ready = stateUpdater.ready()) {
+            take(ready);
+            engine.add(layout.subTopology(ready.id()), ready);
+            ready.offsets().forEach(member::assign);
+            log.info("{}: task {} is running, from offsets {}", name, ready.id(), ready.offsets());
+        }
+    }
+
+    private void take(RestoredTask ready) {
+        locked.add(ready.id());
+        opener.followed().remove(ready.id());
+        restoring.remove(ready.id());
+    }
+
+    /** Asks the log only if the consumer knows of no further input. */
+    private boolean isCaughtUp() {
+        if (!canCommit() || !engine.isAtRest() || member.hasBacklog()) {
+            return false;
+        }
+        // Changed stores are committed before the engine is closed. That commit can send rows, so it has to precede the
+        // check.
+        engine.commitIfNeeded();
+        return engine.isAtRest() && engines.check().isCaughtUp(engine.inputOffsets()::committed);
+    }
+
+    @Override
+    public boolean needsOtherEngine() {
+        return needsOtherEngine;
+    }
+
+    @Override
+    public void replaceEngine() {
+        member.suspend(assigned);
+        engine.close();
+        locked.forEach(opener::release);
+        locked.clear();
+        isBypassing = !isBypassing;
+        needsOtherEngine = false;
+
+        engine = engines.create(isBypassing);
+        assigned.stream().filter(restoring::add).forEach(stateUpdater::restoreActive);
     }
 
     private ShutdownRequest commitAndStop() {
@@ -132,6 +243,8 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         if (!tasks.isEmpty()) {
             log.info("{}: assigned tasks {}", name, tasks);
         }
+        assigned.addAll(tasks);
+
         restoring.addAll(tasks);
         tasks.forEach(stateUpdater::restoreActive);
     }
@@ -141,7 +254,13 @@ public final class GroupMemberTasks implements ThreadTasks, GroupMember.Listener
         log.info("{}: revoked tasks {}", name, tasks);
         Set<TaskId> running = new HashSet<>(engine.running().ids());
         running.retainAll(tasks);
-        if (!running.isEmpty()) {
+        assigned.removeAll(tasks);
+        start = Start.UNKNOWN;
+        if (!running.isEmpty() && isBypassing) {
+            engine.commitIfNeeded();
+            member.suspend(assigned);
+            needsOtherEngine = true;
+        } else if (!running.isEmpty()) {
             engine.commitIfNeeded();
             for (TaskId task : running) {
                 engine.remove(task);

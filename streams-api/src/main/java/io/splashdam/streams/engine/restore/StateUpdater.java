@@ -105,7 +105,7 @@ public final class StateUpdater implements AutoCloseable {
         this.config = config;
         this.logClient = logClient;
         this.opener = opener;
-        this.taskStores = new TaskStores(taskPlan, config, logClient, opener);
+        this.taskStores = new TaskStores(topology, taskPlan, config, logClient, opener);
         this.startOffsets = new StartOffsets(topology, taskPlan, config, logClient);
         this.layout = layout;
         this.flushIntervalMs = flushIntervalMs;
@@ -160,6 +160,12 @@ public final class StateUpdater implements AutoCloseable {
             throwIfFailed();
             return ready.poll();
         }
+    }
+
+    /** Returns the tasks that {@link #ready} would return, without taking them. */
+    public synchronized List<RestoredTask> peekReady() {
+        throwIfFailed();
+        return List.copyOf(ready);
     }
 
     /** Throws the exception with which the restoring thread has failed, if any. */

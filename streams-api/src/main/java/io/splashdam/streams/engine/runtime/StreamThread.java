@@ -194,12 +194,21 @@ public final class StreamThread {
      */
     private boolean runUntilClosed() {
         try {
-            engine.attach(source, cacheLimit, background);
-            engine.punctuate(clock.millis());
-            tasks.start();
+            startEngine();
             loop();
-            engine.finishOpenWork();
-            engine.commitIfNeeded();
+            while (tasks.needsOtherEngine() && !isClosing) {
+                replanning.begin(engine, isRunningAllTasks);
+                reportRebalancing();
+                tasks.replaceEngine();
+                engine = tasks.engine();
+                startEngine();
+                loop();
+            }
+            // Other members may already own some tasks of an engine that has to be replaced.
+            if (!tasks.needsOtherEngine()) {
+                engine.finishOpenWork();
+                engine.commitIfNeeded();
+            }
             if (!isClosing) {
                 log.info("{}: the inputs of the tasks have changed; they are created again", thread.getName());
                 replanning.begin(engine, isRunningAllTasks);
@@ -226,6 +235,12 @@ public final class StreamThread {
             }
             return false;
         }
+    }
+
+    private void startEngine() {
+        engine.attach(source, cacheLimit, background);
+        engine.punctuate(clock.millis());
+        tasks.start();
     }
 
     /** Waits for a limited time while the tasks are created again for a new plan. May be called by any thread. */
@@ -267,12 +282,20 @@ public final class StreamThread {
         requests.onNewEngine();
         PollLoop pollLoop =
                 new PollLoop(tasks, schedule, clock, metrics, listener::knowsAllPartitions, this::hasMinimumCommit);
-        while (!isClosing && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
+        while (!isClosing
+                && !tasks.needsOtherEngine()
+                && !((tasks.isOutdated() || engine.isOutdated()) && tasks.canCommit())) {
             startReadyTasks();
+            if (tasks.needsOtherEngine()) {
+                return;
+            }
             countTasks();
             dropLog.write(false);
             waitingResults.countIfDue(engine);
-            requests.run(tasks, isRunningAllTasks, this::isPaused);
+            // An engine without tasks would pass every test of a request.
+            if (!replanning.awaitsTasks(engine)) {
+                requests.run(tasks, isRunningAllTasks, this::isPaused);
+            }
             engine.forwardAsyncResults();
             if (tasks.isStandby()) {
                 standBy();

@@ -68,8 +68,8 @@ public final class TaskCommitter {
 
         this.repartitionPurge = new RepartitionPurge(topology, config, logClient);
         this.changelogExpiry = new ChangelogExpiry(config, logClient, stores.changelogSettings());
-        this.offsetMetadata =
-                new OffsetMetadata(config, logClient, transaction, registry.queues(), registry.downstreamTimes());
+        this.offsetMetadata = new OffsetMetadata(
+                config, logClient, transaction, registry.queues(), registry.downstreamTimes(), registry.isBypassing());
         this.commitCycle = new CommitCycle(
                 transaction,
                 store -> topology.changelogTopic(config.applicationId(), store),
@@ -182,6 +182,7 @@ public final class TaskCommitter {
             taskExecutor.prepareCommit(() -> registry.timeSlice().flush(commitCycle::flush));
             taskExecutor.sendBlocks();
             registry.dispatcher().commitTimes();
+            registry.addBypassedOffsets(nextOffsets);
             commitOffsets.addTo(nextOffsets);
             boolean hasRead = inputOffsets.differFromCommitted(nextOffsets);
             registry.downstreamTimes().addOffsets(nextOffsets);

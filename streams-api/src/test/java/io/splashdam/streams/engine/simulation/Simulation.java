@@ -20,7 +20,30 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
-/** Runs the pipeline of one seed with faults, lets it come to rest, and compares its results with the expected ones. */
+/**
+ * Runs the pipeline of one seed with faults, lets it come to rest, and compares its results with the expected ones.
+ *
+ * <p>The range of a seed selects its kind of scenario. In most ranges, {@code late.records.wait.ms} is 0, because the
+ * wait would hide faults of the order.
+ *
+ * <pre>
+ *     negative  serdes that keep values as objects, lose data, or depend on the topic; mutable values
+ *            0  random operators. A third of the seeds has watermarks, delays, retries or outer joins
+ *    5,000,000  joins of tables, mostly by a foreign key, while their producers lag
+ *    9,000,000  chains of up to four windows and joins
+ *   10,000,000  held records before joins with shared tables
+ *  400,000,000  inputs that hold time, in any order
+ *  410,000,000  a source that writes snapshots, pauses, aborts and restarts
+ *  420,000,000  a writer that stops and continues
+ *  430,000,000  timers
+ *  440,000,000  timers whose input arrives in batches (Deliveries)
+ *  470,000,000  patterns of events, with and without such batches
+ *  600,000,000  a task that finds a misplaced key while it runs
+ *  700,000,000  inputs that get more partitions and another partitioner
+ *  800,000,000  chains and cycles of applications that find each other
+ *  900,000,000  results of one record that take paths of different lengths, and meet again
+ * </pre>
+ */
 final class Simulation {
     private static final long STEP_MS = 20;
 
@@ -95,6 +118,8 @@ final class Simulation {
 
     /** True if only the wait protects the input. It does not cover a snapshot that has begun before a task starts. */
     private boolean arrivesUnsorted;
+
+    private boolean changesInstances;
 
     /** @param seed negative for other serdes than Kafka's: chains of items if it is even, and otherwise kept texts */
     Simulation(long seed) {
@@ -230,11 +255,19 @@ final class Simulation {
         }
     }
 
+    /** Lets instances come and go while there are faults, so that applications begin and end to bypass their repartition topics. */
+    Simulation withChangingInstances() {
+        changesInstances = !arrivesUnsorted && !(disruption instanceof Deliveries);
+        return this;
+    }
+
     /** Returns the number of results that have been compared. */
     int run() {
         Results expected = scenario.expected();
         try {
+            deployments.forEach(each -> each.setBypassPaths(changesInstances ? paths : null));
             runWithFaults();
+            deployments.forEach(each -> each.setBypassPaths(null));
             while (!unstarted.isEmpty()) {
                 step();
             }
@@ -272,6 +305,12 @@ final class Simulation {
                 append(left, 1 + random.nextInt(maxBurst));
             }
             step();
+            if (changesInstances && !hasTimers && disruption.isOver() && random.nextInt(30) == 0) {
+                // A pause of the input lets the applications catch up. It would also let the wall clock fire timers.
+                for (int quiet = 0; quiet < 3 * QUIET_STEPS; quiet++) {
+                    step();
+                }
+            }
             if (scenario.switchesToArrival() && steps == faultySteps / 3) {
                 deployments.getLast().switchToArrival();
             }
